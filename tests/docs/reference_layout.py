@@ -17,8 +17,8 @@ HEADERS = {
         " groups/group_client groups_admin: groups/admin_port groups_monitor: groups/monitor groups:"
         " groups/shared_journal",
     "Serve and write clients":
-        "client: client client_options client_port follow: feed node: feed_page host: destinations listener"
-        " http: http json json_format json_protobuf",
+        "client: blocking_client client client_options client_port follow: feed node: feed_page host: dated_key"
+        " destinations listener http: http json json_format json_protobuf",
     "Watch and control a node":
         "node: node_status network_status base: stall text host: text_file client: status_line admin_port"
         " monitor: monitor host: log tracer heap",

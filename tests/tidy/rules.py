@@ -60,7 +60,7 @@ PUBLIC = {
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set entry_buffer guarded_archive guarded_types snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " apply_link outcomes/outcome_hash versioned_answer stand_in state_source state_voter protobuf_message value_format old_data/",
-    "host": "asio_runtime initiation bound_handler cancellable fault_injector heap in_process_communicator"
+    "host": "asio_runtime initiation bound_handler cancellable dated_key fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
             " pending_appends posix_file_system lifeline leader_term leader_work"
             " node_handles queued_handler typed_query waiting_query"
@@ -70,7 +70,7 @@ PUBLIC = {
     "groups_client": "groups/group_client groups/group_port",
     "groups_admin": "groups/admin_port", "groups_monitor": "groups/monitor",
     "http": "http http/ json json_format json_protobuf",
-    "client": "admin_port client client_question client_port status_line",
+    "client": "admin_port blocking_client client client_question client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
     "serve": "in_process_cluster serve",
     "config": "config settings", "groups_serve": "groups/serve", "groups_config": "groups/config",

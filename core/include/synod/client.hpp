@@ -171,8 +171,10 @@ class Client {
                    std::string failure, const ClientRequestOptions& how) {
           CancellationPtr cancellation = cancellation_at(core, handler);
           auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
-          if (!failure.empty()) client_calls::note_refused_append(core);
-          if (!failure.empty()) return done(Result(append_request::invalid(std::move(failure))));
+          if (!failure.empty()) {
+            client_calls::note_refused_append(core);
+            return done(Result(append_request::invalid(std::move(failure), how.fate_if_refused())));
+          }
           client_calls::append(
               core, std::move(bytes), how,
               [done = std::move(done)](absl::StatusOr<Payload> outcome) mutable {

@@ -84,8 +84,9 @@ class InProcessCluster {
 
   // As Node::async_append(), at the first node that runs and is not cut off.
   template <class Request>
-  auto append(const Request& request) {
-    return at_any_node([&](Node<S>& any) { return any.async_append(request, asio::use_future); });
+  auto append(const Request& request, const AppendOptions& options = {}) {
+    return at_any_node(
+        [&](Node<S>& any) { return any.async_append(request, options, asio::use_future); });
   }
   // As Node::async_read(), at the same node. The read is linearizable.
   template <ReaderFor<S> Function>

@@ -36,6 +36,8 @@ void ClientDialler::look() {
 
 void ClientDialler::send(const Request& request, std::string_view remark) {
   if (options_.trace) options_.trace(trace_line(address() + std::string(remark), request));
+  // An append that left alone would begin a write at the node, for which the others would wait.
+  if (std::holds_alternative<AppendMessage>(request.what)) link_->gather();
   if (request.query() != nullptr && !options_.trust_queries &&
       !std::exchange(has_asked_for_notices_, true)) {
     link_->send(frame_of(request_for_notices()));

@@ -17,7 +17,11 @@ LinkOutput::LinkOutput(int descriptor, TlsSession* session, Bytes encrypted)
 void LinkOutput::add(Bytes frame) {
   const std::lock_guard lock(mutex_);
   const std::size_t bytes = frame.size();
-  frames_.push_back({std::move(frame), bytes});
+  // Small frames share a buffer, so that one system call sends hundreds of them.
+  if (frames_.empty() || frames_.back().bytes.size() + bytes > kClientTlsBufferBytes)
+    return frames_.push_back({std::move(frame), bytes});
+  frames_.back().bytes.append_range(frame);
+  frames_.back().counted_bytes += bytes;
 }
 
 LinkOutput::Progress LinkOutput::write() {

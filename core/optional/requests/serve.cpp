@@ -21,6 +21,7 @@ AppendOptions options_of(const Request& request, const AppendMessage& append) {
   options.certain_within = request.within;  // The client asks again, if it is still there.
   options.needs_version = version_in(request.number);
   options.caller = request.caller;
+  options.key = append.key;
   return options;
 }
 
