@@ -35,6 +35,12 @@ synod_add_test(lost_entries_test LABEL simulation
   SOURCES crossings_test.cpp disk_audit_test.cpp read_back_test.cpp
   DEPENDS synod::simulation)
 
+if(TARGET synod::delegation)
+  synod_add_test(snapshot_rota_test LABEL simulation
+    SOURCES snapshot_rota_test.cpp
+    DEPENDS synod::simulation synod::delegation)
+endif()
+
 synod_add_test(on_disk_test LABEL simulation
   SOURCES on_disk_test.cpp
   DEPENDS synod::simulation)

@@ -218,6 +218,8 @@ struct ReadFailed {
 // This node has saved a snapshot of its own state, or could not take one.
 struct SnapshotTaken {
   std::optional<SavedSnapshot> snapshot;  // Empty: no state, no space, or serialisation failed.
+  // How long it has stopped the node's thread; zero if that was less than 40 ms.
+  Duration pause = Duration::zero();
 };
 // The storage holds a snapshot that this node fetched or was given. The node installs it next.
 struct SnapshotFetched {

@@ -7,9 +7,6 @@
 // for each repeat of the leader. A node that restarts meanwhile can exceed the limit by the same
 // amount again.
 //
-// The node makes about snapshot_part_bytes of a state's pieces in one turn, so lower that limit if
-// they are slow to make.
-//
 // In the backlog of a member that fetches a snapshot, each entry counts with 128 bytes more. As the
 // backlog grows, the rate of appends falls in steps from 32 times slowed_bytes_min to that value.
 // After a restarted transfer, or backlog_bytes_max / slowed_bytes_min seconds in total, the sender

@@ -190,6 +190,9 @@ absl::Status HostedNode::build() {
   backups_.emplace(options_, runtime_, *runner_, *storage_,
                    [this](std::string text) { show(Warning{std::move(text)}); });
   runner_->on_event([this](const Event& event) { show(event); });
+  runner_->before_pause([this] {
+    for (auto& observer : pause_observers_) observer();
+  });
   runner_->observe_each_entry(reporter_.has_observers());
   runner_->on_stopped([this](absl::Status status) {
     after_work([this, status = std::move(status)] { stopped(status); });

@@ -207,6 +207,7 @@ void Runner::run() {
   appends_.start();
   if (store_ != nullptr) storage_work_.expect_stubs();
   storage_work_.start_scrubbing();
+  state_.set_piece_timer([this] { return slices_.has_time(); });
   phase_ = Phase::kRunning;
   communicator_started_ = true;
   communicator_.start({options_.replica.cluster, options_.replica.id, options_.replica.incarnation},

@@ -4,8 +4,8 @@
 // turns. In each turn it steps every waiting input, takes one output, sends its messages and writes
 // its records. Messages that wait for the records leave when these are durable.
 //
-// It routes requests and events to its parts: Appends, StorageWork, PastServer, StateRebuild and
-// Hooks.
+// It routes requests and events to its parts: Appends, StorageWork, SnapshotRota, PastServer,
+// StateRebuild and Hooks.
 // runner.cpp holds its life, runner_turn.cpp its turns and the routes of events,
 // runner_reads.cpp the reads, runner_store.cpp what a state on disk needs.
 #pragma once
@@ -40,6 +40,8 @@
 #include "node/silence_watch.hpp"
 #include "node/skip_callers.hpp"
 #include "node/state_rebuild.hpp"
+#include "node/storage/snapshot_rota.hpp"
+#include "node/storage/snapshot_slices.hpp"
 #include "node/storage/storage_driver.hpp"
 #include "node/storage/storage_work.hpp"
 #include "node/storage/store_scrubber.hpp"
@@ -88,6 +90,10 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // at a time.
   [[nodiscard]] std::optional<SavedSnapshot> hold_snapshot();
   void release_snapshot();
+  // As SnapshotRota::before_pause().
+  void before_pause(absl::AnyInvocable<void()> observer) {
+    rota_.before_pause(std::move(observer));
+  }
   // As StoreLife::scrub(), for a host that paces many databases.
   [[nodiscard]] bool scrub_database(std::uint64_t bytes, const StoreLife::ScrubStepDone& done) {
     return active() && store_ != nullptr && store_->life()->scrub(bytes, done);
@@ -254,7 +260,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // deadline(), so a part that is named here both acts and wakes the node.
   [[nodiscard]] auto timed_parts(this auto& self) {
     return std::tie(self.appends_, self.past_, self.rebuild_, self.storage_work_,
-                    self.store_scrubber_);
+                    self.store_scrubber_, self.rota_, self.slices_);
   }
   void run_timers();
   void step(protocol::Input&& input) { shared_.step(std::move(input)); }
@@ -362,6 +368,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
                              .stepped = stepped_,
                              .stepped_at = stepped_at_};
   StorageWork storage_work_{shared_, *this, runtime_, storage_, state_, stats_, leaving_};
+  SnapshotRota rota_{shared_, *this, runtime_, state_, storage_work_, leaving_};
+  SnapshotSlices slices_{shared_, runtime_};
   PastServer past_{shared_, *this, runtime_, storage_, store_, storage_work_, leaving_};
   StoreScrubber store_scrubber_{shared_, *this, store_};
   ReadWaiters read_waiters_;

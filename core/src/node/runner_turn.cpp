@@ -136,7 +136,7 @@ void Runner::receive(std::span<Received> received) {
   end_turn_if(delivered.has_notes);
 }
 
-// A note is for a decoration, and every other message is for the replica.
+// A note is for a decoration or the rota, and every other message is for the replica.
 inline void Runner::deliver(Received& one, Delivered& delivered) {
   ++stats_.messages_received;
   silences_.heard(one.from);
@@ -145,8 +145,9 @@ inline void Runner::deliver(Received& one, Delivered& delivered) {
     hooks_due_ = kMayBeDue;  // The note may change a decoration's deadline.
     // The replica checks the senders of its own messages, but a decoration cannot.
     const bool is_of_this_cluster = founded_ != ClusterId() && one.cluster == founded_;
-    if (is_of_this_cluster && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
-    return;
+    if (!is_of_this_cluster || !replica_->knows(one.from)) return;
+    if (note->name == SnapshotRota::kNoteName) return rota_.on_note(one.from, note->bytes.bytes());
+    return hooks_.deliver(one.from, *note);
   }
   // Back pressure: entries must not pile up in memory before a slow disk. Paxos tolerates the loss
   // of any message. The leader retransmits, or this node fetches the entries later.
@@ -346,8 +347,12 @@ void Runner::hand_over_requests() {
 }
 
 void Runner::take_output() {
+  rota_.set_gate();
   stepped_ = false;
   replica_->take_output(output_, applied_);
+  if (output_.at_gate != protocol::SnapshotAtGate::kNone) rota_.on(output_.at_gate);
+  // The writes that begin now must not seem as old as the turn.
+  if (output_.at_gate == protocol::SnapshotAtGate::kPassed) now_ = std::max(now_, runtime_.now());
   if (!applied_.empty() && options_.watched != nullptr)
     options_.watched->note_applied(applied_.back().end.previous());
   if (replica_->incarnation() != options_.replica.incarnation) {
@@ -520,7 +525,10 @@ void Runner::obey(const Event& event) {
     storage_work_.on(*taken);
   } else if (const auto* installed = std::get_if<Installed>(&event)) {
     membership_may_have_changed_ = true;
+    rota_.on_installed();
     if (!installed->is_resumed) appends_.on_installed();
+  } else if (const auto* transfer = std::get_if<TransferEnded>(&event)) {
+    rota_.on(*transfer);
   } else if (const auto* ended = std::get_if<SkipEnded>(&event)) {
     skip_callers_.on(*ended);
     rebuild_.review();

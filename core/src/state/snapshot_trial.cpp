@@ -28,6 +28,7 @@ class SnapshotTrial::TriedPieces final : public FrozenState {
         size_(rest_.size()) {}
 
   Next save_piece(Bytes& out) override {
+    if (trial_.has_time_ && !trial_.has_time_()) return Next::kLater;
     const ThreadMark mark(watched_, StallPlace::kSave);
     const std::size_t before = out.size();
     const Next next = pieces_->save_piece(out);

@@ -104,10 +104,10 @@ std::unique_ptr<Recorder> OutputWatch::wrap(std::unique_ptr<Recorder> inner, Nod
 void OutputWatch::add(NodeId node, Timestamp now, Timestamp deadline, Output& output,
                       std::vector<AppliedRun>& applied) {
   auto& [messages, records, sequence, after_records, lazy_records, write_lazy_by, checkpoint,
-         checkpoint_round, snapshot_part, snapshot_reads, held_snapshot, events] = output;
+         checkpoint_round, snapshot_part, snapshot_reads, held_snapshot, at_gate, events] = output;
   Tape tape;
   tape(node, now, deadline, messages, records, sequence, after_records, lazy_records, write_lazy_by,
-       checkpoint, checkpoint_round, snapshot_part, snapshot_reads, held_snapshot);
+       checkpoint, checkpoint_round, snapshot_part, snapshot_reads, held_snapshot, at_gate);
   for (Event& event : events) pass_event(tape, event);
   for (AppliedRun& run : applied) tape(run);
   const std::uint64_t own = mix(tape.digest());

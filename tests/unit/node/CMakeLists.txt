@@ -9,6 +9,7 @@ synod_add_test(synod_unit_node LABEL unit
     appends/retry_test.cpp
     silence_watch_test.cpp
     storage/snapshot_holds_test.cpp
+    storage/snapshot_pause_test.cpp
     storage/snapshot_schedule_test.cpp
     status_test.cpp
     storage/write_queue_test.cpp
@@ -31,6 +32,7 @@ synod_add_test(synod_unit_runner LABEL unit
     small_world.cpp
     storage/scrubber_test.cpp
     storage/snapshot_reads_test.cpp
+    storage/snapshot_slices_test.cpp
     storage/storage_work_test.cpp
   DEPENDS synod::node)
 # The library's replica may be linked besides, for something else in the same object: the first one,

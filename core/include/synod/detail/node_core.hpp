@@ -136,6 +136,9 @@ class NodeCore {
   virtual void wait_stopped_until(CancellationPtr /*cancellation*/, Done<absl::Status> done) {
     wait_stopped(std::move(done));
   }
+  // `observer` runs each time that the node is about to pause for a long snapshot, if the other
+  // members can serve its clients meanwhile.
+  virtual void before_pause(absl::AnyInvocable<void()> /*observer*/) {}
   virtual void on_client_refused(RefusalReason reason, std::string text) = 0;
   // Lets an observer's exception leave the io_context's run(), but only after the node's turn.
   virtual void throw_later(std::exception_ptr thrown) = 0;

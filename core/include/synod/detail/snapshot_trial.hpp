@@ -25,6 +25,8 @@ class SnapshotTrial {
 
   // With a limit of 0, nothing is checked.
   void set_limit(std::uint64_t bytes_max) { bytes_max_ = bytes_max; }
+  // As StateMachine::set_piece_timer().
+  void set_timer(const std::function<bool()>& has_time) { has_time_ = has_time; }
 
   // For a state without pieces. Returns why `saved` does not load; empty if it does.
   [[nodiscard]] std::string try_whole(std::span<const std::byte> saved,
@@ -40,6 +42,7 @@ class SnapshotTrial {
  private:
   class TriedPieces;
 
+  std::function<bool()> has_time_;  // May be null.
   std::uint64_t bytes_max_ = 0;
   std::uint64_t last_size_ = 0;  // After a snapshot above the limit, the next gets no spare state.
   Bytes rest_;                   // Empty if it is above the limit.

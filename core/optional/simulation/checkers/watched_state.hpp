@@ -64,6 +64,7 @@ class WatchedState final : public StateMachine {
   void keep_outcomes_of(const OriginId& origin) override { state_->keep_outcomes_of(origin); }
   bool save_outcome(Bytes& out) override { return state_->save_outcome(out); }
   bool save(Bytes& out) const override { return state_->save(out); }
+  bool may_save_slowly() const override { return state_->may_save_slowly(); }
   std::unique_ptr<FrozenState> freeze() override { return state_->freeze(); }
   bool load_piece(std::span<const std::byte> bytes) override { return state_->load_piece(bytes); }
   bool load(std::span<const std::byte> bytes) override;

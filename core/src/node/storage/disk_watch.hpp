@@ -22,6 +22,12 @@ class DiskWatch {
   void began(Timestamp now, Kind kind = kRecords) { began_[kind] = now; }
   // Does nothing unless a write is under way.
   void ended(Timestamp now, Kind kind = kRecords);
+  // The writes under way count as so much younger.
+  void excuse(Duration pause) {
+    for (Timestamp& began : began_) {
+      if (began != Timestamp::max()) began = began.after(pause);
+    }
+  }
 
   // When look() will warn, unless the write ends first.
   [[nodiscard]] Timestamp deadline() const;

@@ -7,6 +7,8 @@
 #include <synod/snapshot.hpp>
 #include <synod/types.hpp>
 
+#include "node/storage/snapshot_pause.hpp"
+
 namespace synod {
 
 class SnapshotSchedule {
@@ -19,6 +21,7 @@ class SnapshotSchedule {
     bytes_ += bytes;
     bytes_while_saving_ += bytes;
     unsaved_bytes_ += bytes;
+    written_bytes_ += bytes;
   }
   void first_part() { bytes_while_saving_ = part_end_ = 0; }
   // The unfinished snapshot has so many bytes on the disk.
@@ -46,6 +49,9 @@ class SnapshotSchedule {
   // Whether the records have run so far ahead of a snapshot that they must wait for this part.
   [[nodiscard]] bool puts_first(const SnapshotPart& part) const;
   [[nodiscard]] std::uint64_t last_size() const { return last_size_; }
+  [[nodiscard]] SnapshotPause::Sizes sizes() const {
+    return {.snapshot = last_size_, .written = written_bytes_, .unsaved = unsaved_bytes_};
+  }
   [[nodiscard]] RoundNum saved_round() const { return saved_round_; }
   // A snapshot is saved, and its checkpoint waits for the disk.
   [[nodiscard]] bool is_about_to_free() const {
@@ -63,6 +69,7 @@ class SnapshotSchedule {
   std::uint64_t bytes_ = 0;  // Of entries since the last checkpoint.
   std::uint64_t bytes_while_saving_ = 0;
   std::uint64_t unsaved_bytes_ = 0;  // Of entries that no saved snapshot contains.
+  std::uint64_t written_bytes_ = 0;  // Of all entries.
   std::uint64_t part_end_ = 0;
   std::uint64_t last_size_ = 0;
   std::uint64_t space_needed_ = 0;  // By an own snapshot that found no space.

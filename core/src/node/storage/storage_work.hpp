@@ -80,6 +80,9 @@ class StorageWork {
   void note_lost_votes() { scrubber_.note_lost_votes(); }
 
   [[nodiscard]] std::uint64_t snapshot_bytes() const { return schedule_.last_size(); }
+  [[nodiscard]] SnapshotPause::Sizes sizes() const { return schedule_.sizes(); }
+  // The node's thread has stood still for so long, which is no fault of the disk.
+  void excuse(Duration pause) { disk_watch_.excuse(pause); }
   [[nodiscard]] DiskStatus status(Timestamp now) const;
   // More waits for the disk than this node may hold in memory.
   [[nodiscard]] bool is_behind() const {

@@ -20,7 +20,7 @@ std::uint32_t digest_of(Output& output, const std::vector<AppliedRun>& applied) 
   Tape tape;
   tape(output.messages, output.records, output.sequence, output.after_records, output.lazy_records,
        output.write_lazy_by, output.checkpoint, output.checkpoint_round, output.snapshot_part,
-       output.snapshot_reads, output.held_snapshot);
+       output.snapshot_reads, output.held_snapshot, output.at_gate);
   for (const Event& event : output.events) tape.number(event.index());
   for (const AppliedRun& run : applied) tape.number(run.end.value());
   return static_cast<std::uint32_t>(mix(tape.digest()));

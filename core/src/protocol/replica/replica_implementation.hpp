@@ -271,6 +271,8 @@ class Replica::Implementation {
   void on(const InstallSnapshot& install);
   void on(const PartSaved& saved);
   void on(const SnapshotLent& lent) { snapshots_.on(lent); }
+  void on(const SnapshotGate& gate) { snapshots_.on(gate); }
+  void on(const SnapshotPaused& paused);
   void on(const SnapshotRead& read);
   void on(From from, const SnapshotRequest& request);
   void on(From from, const SnapshotChunk& chunk);

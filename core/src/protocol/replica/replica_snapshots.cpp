@@ -25,6 +25,12 @@ void Replica::Implementation::on(const PartSaved& saved) {
   if (const auto& name = snapshots_.saver().saved()) learner_.snapshot_saved(name->round);
 }
 
+// The writes that were under way during the pause say nothing about the disk.
+void Replica::Implementation::on(const SnapshotPaused& paused) {
+  shared_.pace.forget_writes();
+  snapshots_.saver().note_pause(paused.length);
+}
+
 void Replica::Implementation::load(const SnapshotRead& read) {
   if (!snapshots_.goes_on_loading(read.range.round)) return;
   if (read.range.offset == 0) leave_state_for(read.range.round);

@@ -133,7 +133,8 @@ class Outbox {
   // Field by field: a swap of the whole costs a small turn a twentieth of its time.
   void take(Output& output) {
     auto& [messages, records, sequence, after_records, lazy_records, write_lazy_by, checkpoint,
-           checkpoint_round, snapshot_part, snapshot_reads, held_snapshot, events] = output;
+           checkpoint_round, snapshot_part, snapshot_reads, held_snapshot, at_gate, events] =
+        output;
     take_records(output);
     hand_over(output_.messages, messages);
     hand_over(output_.snapshot_reads, snapshot_reads);
@@ -143,6 +144,7 @@ class Outbox {
     snapshot_part.reset();
     if (output_.snapshot_part.has_value()) snapshot_part.swap(output_.snapshot_part);
     held_snapshot.reset();
+    at_gate = SnapshotAtGate::kNone;
   }
   // Whether the records may go ahead of the rest. No vote may overtake an earlier message, and a
   // checkpoint is one batch.

@@ -17,7 +17,7 @@ void SnapshotKeeper::settle() {
   if (frees_first && saver_.taking() > saver_.saved()->round && !saver_.taking_whole())
     saver_.abandon();
   if (is_at_leap()) take_for_leap();
-  if (is_wanted_ && !frees_first && may_take()) take();
+  if (is_wanted_ && !frees_first && may_take()) take_unless_gated();
   if (shared_.is_on_disk) replace_whole_by_stub();
   // As before a fetch, a wrong database must be marked first (plan_start()).
   const auto is_marking = [this] {
@@ -121,6 +121,12 @@ SnapshotHead SnapshotKeeper::head_of_state() const {
           learner_.attempts()};
 }
 
+// Without a state there is no pause. A state that waits for its stub serves nobody meanwhile.
+void SnapshotKeeper::take_unless_gated() {
+  if (!is_gate_closed_ || !learner_.keeps_state() || learner_.holds_marks()) return take();
+  at_gate_ = SnapshotAtGate::kWaits;
+}
+
 void SnapshotKeeper::take() {
   is_wanted_ = false;
   const bool needs_state = std::exchange(needs_state_, false);
@@ -138,6 +144,7 @@ void SnapshotKeeper::take() {
     checkpoint_wanted_ = round;
     return shared_.outbox.event(SnapshotTaken{*saver_.saved()});
   }
+  at_gate_ = SnapshotAtGate::kPassed;
   const SnapshotHead head = head_of_state();
   if (shared_.is_on_disk && !needs_state) {
     take_stub(head);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "protocol/log/learner.hpp"
 #include "protocol/shared/electorates.hpp"
@@ -60,6 +61,10 @@ class SnapshotKeeper {
   void on(NodeId from, const SnapshotRequest& request);
   void on(const PartSaved& saved);
   void on(const SnapshotLent& lent) { is_lent_ = lent.is_lent; }
+  void on(const SnapshotGate& gate) { is_gate_closed_ = gate.is_closed; }
+  [[nodiscard]] SnapshotAtGate take_news_of_gate() {
+    return std::exchange(at_gate_, SnapshotAtGate::kNone);
+  }
   // The node goes on from this saved snapshot.
   void installed(const LoadedSnapshot& loaded);
   // The same from a stream, which only the database has.
@@ -101,6 +106,7 @@ class SnapshotKeeper {
   [[nodiscard]] SnapshotStatus status() const;
 
  private:
+  void take_unless_gated();
   void take();
   void take_for_leap();
   [[nodiscard]] bool is_at_leap() const;
@@ -137,10 +143,13 @@ class SnapshotKeeper {
   Bytes whole_head_;
   Timestamp whole_used_at_;
   bool is_lent_ = false;
+  bool is_gate_closed_ = false;
+  SnapshotAtGate at_gate_ = SnapshotAtGate::kNone;
 
   SYNOD_RECORDED(saver_, sender_, receiver_, is_wanted_, saved_since_request_, given_, loader_,
                  checkpoint_wanted_, checkpoint_round_, checkpoint_lacks_snapshot_, needs_state_,
-                 waits_for_store_, whole_head_, whole_used_at_, is_lent_, failed_round_, stager_);
+                 waits_for_store_, whole_head_, whole_used_at_, is_lent_, failed_round_, stager_,
+                 is_gate_closed_, at_gate_);
 };
 
 }  // namespace synod::protocol

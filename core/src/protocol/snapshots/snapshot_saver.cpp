@@ -13,10 +13,13 @@ namespace synod::protocol {
 bool SnapshotSaver::take(const SnapshotHead& head, StateMachine& state) {
   state_ = &state;
   Bytes rest;
+  // Each time that the vector grows, it copies its bytes to fresh pages. Unused pages cost nothing.
+  rest.reserve(2 * rest_bytes_);
   if (!add_section(rest, [&state](Bytes& out) { return state.save(out); })) {
     fail();
     return false;
   }
+  rest_bytes_ = rest.size();
   job_ = Job{.round = head.round, .pieces = state.freeze(), .rest = Payload::of(std::move(rest))};
   add(Payload::of(begin_snapshot(head)));
   if (job_->pieces == nullptr) add_end();
@@ -197,10 +200,12 @@ bool SnapshotSaver::part_saved() {
   saved_ = SnapshotName{{job_->round, job_->added}, job_->checksum.value()};
   saved_->is_stub = job_->is_stub;
   const bool is_foreign = is_receiving();
+  const Duration pause = job_->pause;
   job_.reset();
   warned_of_refusal_ = false;
   if (!is_foreign) failure_.reset();
-  shared_.outbox.event(is_foreign ? Event(SnapshotFetched{*saved_}) : SnapshotTaken{*saved_});
+  shared_.outbox.event(is_foreign ? Event(SnapshotFetched{*saved_})
+                                  : SnapshotTaken{*saved_, pause});
   return is_foreign;
 }
 

@@ -37,6 +37,10 @@ class SnapshotSaver {
   void add(Payload bytes);
   // Gives the snapshot up, unless the saver has all of its bytes.
   void abandon();
+  // The node's thread has stood still for so long to begin the snapshot that is under way.
+  void note_pause(Duration pause) {
+    if (job_.has_value()) job_->pause = pause;
+  }
 
   // Hands out the next part; called once a turn.
   void settle();
@@ -84,6 +88,7 @@ class SnapshotSaver {
     std::unique_ptr<FrozenState> pieces = {};
     Payload rest = {};
     bool is_stub = false;
+    Duration pause = Duration::zero();
     // Another node's snapshot.
     std::optional<SnapshotName> foreign = {};
     std::optional<SnapshotSections> unchecked_head = {};
@@ -110,6 +115,7 @@ class SnapshotSaver {
   std::optional<Timestamp> part_since_;   // While the storage works on a part.
   std::optional<Failure> failure_;        // Until the state is saved again.
   std::optional<Timestamp> waits_since_;  // For a database to give a piece, or to sync.
+  std::uint64_t rest_bytes_ = 0;          // What the state has last saved outside its pieces.
   Timestamp stub_due_at_;
   Timestamp lacks_space_until_;
   bool has_leftover_ = false;  // The storage holds the beginning of a snapshot.
@@ -117,7 +123,7 @@ class SnapshotSaver {
   std::optional<SnapshotName> saved_;
 
   SYNOD_RECORDED(state_, job_, part_since_, failure_, lacks_space_until_, has_leftover_,
-                 warned_of_refusal_, saved_, waits_since_, stub_due_at_);
+                 warned_of_refusal_, saved_, waits_since_, stub_due_at_, rest_bytes_);
 };
 
 }  // namespace synod::protocol
