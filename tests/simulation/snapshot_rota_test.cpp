@@ -89,7 +89,7 @@ class SnapshotRotaTest : public testing::Test {
       ++mandates_;
     }
   }
-  // Each node that runs gets an append every 10 ms.
+  // Each node that runs gets an append every 20 ms.
   void keep_appending() {
     for (const auto& each : cluster_->nodes) {
       if (!each->ready() || each->paused()) continue;
@@ -99,7 +99,7 @@ class SnapshotRotaTest : public testing::Test {
         acknowledged_at_ = cluster_->now();
       });
     }
-    cluster_->world.scheduler.at(cluster_->now().after(10ms), [this] { keep_appending(); });
+    cluster_->world.scheduler.at(cluster_->now().after(20ms), [this] { keep_appending(); });
   }
   bool save_at(const std::vector<std::uint64_t>& ids, Duration limit) {
     pauses_.clear();

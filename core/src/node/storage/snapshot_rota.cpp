@@ -31,7 +31,6 @@ struct SnapshotRota::Slip {
   static auto fields(auto& m) { return std::tie(m.is_consent, m.question, m.saved, m.goal); }
 };
 
-// Each of many groups takes its first snapshot after few entries, and must not pay for a guess.
 SnapshotRota::SnapshotRota(const RunnerShared& shared, StorageDriver& driver, Runtime& runtime,
                            const StateMachine& state, StorageWork& storage,
                            std::vector<Outgoing>& leaving)
@@ -41,7 +40,7 @@ SnapshotRota::SnapshotRota(const RunnerShared& shared, StorageDriver& driver, Ru
       storage_(storage),
       leaving_(leaving),
       pause_(state.may_save_slowly(),
-             shared.options.replica.is_one_of_many ? 0 : Tuning().snapshot_every_bytes) {}
+             shared.options.replica.guesses_first_pause ? Tuning().snapshot_every_bytes : 0) {}
 
 // --- The gate.
 

@@ -69,7 +69,8 @@ void Tape::pass(ReplicaOptions& options) {
           options.knows_all_applied, options.fails_over_early, options.relies_on_freshness,
           options.raises_format, options.has_current_peers, options.writes_while_regrowing,
           options.advice, options.commits_may_wait, options.repeats_slow_down, options.window_grows,
-          options.has_picked_founder, options.frees_idle_buffers, options.shares_journal);
+          options.has_picked_founder, options.frees_idle_buffers, options.shares_journal,
+          options.guesses_first_pause);
 }
 
 void Tape::pass(StateMachine*& state) {
