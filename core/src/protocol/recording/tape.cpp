@@ -58,7 +58,7 @@ void Tape::pass(EntryRun& run) {
 
 void Tape::pass(ReplicaOptions& options) {
   static_assert(std::is_trivially_copyable_v<Limits>);
-  static_assert(count_members<ReplicaOptions>() == 36, "add the new option below");
+  static_assert(count_members<ReplicaOptions>() == 37, "add the new option below");
   // Two are left out, because a replica reads only the options that are derived from them.
   plain(std::as_writable_bytes(std::span(&options.limits, 1)));
   (*this)(static_cast<Tuning&>(options), options.cluster, options.id, options.incarnation,
