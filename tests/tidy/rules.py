@@ -58,7 +58,7 @@ PUBLIC = {
             " database duration network_status node_link node_status request_options retry run_result runtime status storage"
             " write_status machine_judge",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "typed_page component_set entry_buffer guarded_archive guarded_types snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
+    "state": "typed_page component_set entry_buffer guarded_archive guarded_types large_map snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " apply_link outcomes/outcome_hash versioned_answer stand_in state_source state_voter protobuf_message value_format old_data/",
     "host": "asio_runtime initiation bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"

@@ -106,6 +106,8 @@ struct ReplicaOptions : Tuning {
   bool has_picked_founder = false;
   bool frees_idle_buffers = false;  // Only a busy node keeps its buffers between turns.
   bool shares_journal = false;  // Other nodes write to it too, so a write begins after the turn.
+  // The node judges the pause of its first snapshot by the bytes of its entries (ADR 112).
+  bool guesses_first_pause = true;
 };
 
 // Tuning::rests is for processes with many nodes. This sets the other options that suit those.
@@ -257,17 +259,29 @@ struct StateRebuilt {};
 struct RetryEntry {};
 // A linearizable read has succeeded, so the node has applied all that its earlier processes had.
 struct CaughtUp {};
+// While the gate is closed, a snapshot of the node's own state waits (ADR 112). It is open at
+// first.
+struct SnapshotGate {
+  bool is_closed = false;
+};
+// The snapshot that has just passed the gate has stopped the node's thread for so long.
+struct SnapshotPaused {
+  Duration length = Duration::zero();
+};
 
 struct InputKinds {
-  using List =
-      std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
-                   InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick, PeerGone,
-                   Transfer, StepDown, AskVersions, FoundCluster, Transit, SnapshotLent, PeerSeen,
-                   Demand, MemoryLimits, Skip, StateRebuilt, RetryEntry, CaughtUp, Waive>;
+  using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble,
+                            TakeSnapshot, InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown,
+                            Tick, PeerGone, Transfer, StepDown, AskVersions, FoundCluster, Transit,
+                            SnapshotLent, PeerSeen, Demand, MemoryLimits, Skip, StateRebuilt,
+                            RetryEntry, CaughtUp, Waive, SnapshotGate, SnapshotPaused>;
 };
 using Input = OneOf<InputKinds>;
 
 // --- What comes out ------------------------------------------------------------------------------
+
+// What a snapshot of the node's own state has done at the SnapshotGate since the last output.
+enum class SnapshotAtGate : std::uint8_t { kNone, kWaits, kPassed };
 
 struct Output {
   // The driver may send these at once.
@@ -291,6 +305,7 @@ struct Output {
   std::optional<SnapshotPart> snapshot_part;
   std::vector<SnapshotRead> snapshot_reads;
   std::optional<RoundNum> held_snapshot;  // In every output, while the node sends it.
+  SnapshotAtGate at_gate = SnapshotAtGate::kNone;
   std::vector<Event> events;
 
   void clear();

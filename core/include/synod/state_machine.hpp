@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
@@ -72,7 +73,8 @@ enum class SkipReason : std::uint8_t {
 // The pieces of a state as they were when it was frozen, whatever it has applied since.
 class FrozenState {
  public:
-  // Only a state on disk says kLater: the node asks again in its next turn.
+  // After kLater the node asks again in its next turn. A state in memory says it only if the
+  // function from set_piece_timer() tells it to.
   enum class Next : std::uint8_t { kPiece, kEnd, kFailed, kLater };
 
   virtual ~FrozenState() = default;
@@ -156,6 +158,11 @@ class StateMachine {
   }
   // Not for applications. Null unless the state is on disk; the answer never changes.
   [[nodiscard]] virtual StateStore* state_store() { return nullptr; }
+  // Not for applications. Whether the time of save() may grow with the entries. The answer never
+  // changes.
+  [[nodiscard]] virtual bool may_save_slowly() const { return false; }
+  // Not for applications. Before each piece, ask `has_time` whether the node can wait for it.
+  virtual void set_piece_timer(const std::function<bool()>& /*has_time*/) {}
   // Not for applications. Passes WatchOptions::trial_bytes_max on, before the start.
   virtual void set_trial_bytes_max(std::uint64_t /*bytes*/) {}
   // Not for applications. Whether entries get the replicated time, which must then be recent.

@@ -92,6 +92,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   // `protocol` is null for Synod's own.
   void serve(PortProtocol* protocol, Socket socket);
   void serve_later(asio::ip::tcp::socket socket);
+  void send_clients_away();
   void close();
   [[nodiscard]] const Strand& strand() const { return strand_; }
 
@@ -500,6 +501,14 @@ void ClientPort::Implementation::drop(Connection& connection) {
   connections_.erase(connection.place);
 }
 
+// A synod::Client then repeats its open requests at the next node. An HTTP caller knows no other
+// node, and would only lose its answer.
+void ClientPort::Implementation::send_clients_away() {
+  for (const auto& connection : std::vector(std::from_range, connections_)) {
+    if (connection->dialogue == nullptr) drop(*connection);
+  }
+}
+
 void ClientPort::Implementation::close() {
   closed_ = true;
   own_.listener.reset();
@@ -519,6 +528,9 @@ ClientPort::ClientPort(const asio::any_io_executor& executor,
 // A port that outlived its node would keep the executor busy.
 void ClientPort::close_with(const NodeCorePtr& node) {
   implementation_->belong_to(node);
+  node->post(&NodeCore::before_pause, [weak = std::weak_ptr(implementation_)] {
+    if (const auto port = weak.lock()) port->send_clients_away();
+  });
   node->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(implementation_)](const absl::Status&) {
     if (const auto port = weak.lock()) port->close();
   });

@@ -91,6 +91,9 @@ class HostedNode final : public NodeCore,
   void save_recording(RecordingFiles::Done done) override;
   void on_event(absl::AnyInvocable<void(const Event&)> observer) override;
   void shut_down(Done<absl::Status> done) override;
+  void before_pause(absl::AnyInvocable<void()> observer) override {
+    pause_observers_.push_back(std::move(observer));
+  }
   void wait_stopped(Done<absl::Status> done) override;
   void wait_stopped_until(CancellationPtr cancellation, Done<absl::Status> done) override;
   void on_client_refused(RefusalReason reason, std::string text) override;
@@ -210,6 +213,7 @@ class HostedNode final : public NodeCore,
   EventReporter reporter_;
   std::vector<Done<absl::Status>> shut_down_waiters_;
   std::vector<std::pair<CancellationPtr, Done<absl::Status>>> stop_waiters_;
+  std::vector<absl::AnyInvocable<void()>> pause_observers_;
   std::multimap<NodeId, Done<absl::Status>> transfer_waiters_;  // By successor.
   std::vector<Done<absl::StatusOr<ClusterId>>> founding_waiters_;
 };

@@ -145,6 +145,8 @@ void derive_options(ReplicaOptions& replica) {
   // A group may have to move to any machine, so it follows group 0 instead of asking its members.
   replica.raises_format = !is_group;
   replica.has_current_peers = is_group;  // They come from the catalog.
+  // Each of many groups takes its first snapshot after few entries, and must not pay for a guess.
+  replica.guesses_first_pause = !is_group;
   // A host needs writes to replace a machine, and some groups cannot remove a member.
   replica.writes_while_regrowing = is_group || replica.is_catalog;
   replica.advice = is_group ? advice_for_groups() : nullptr;

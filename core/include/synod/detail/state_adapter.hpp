@@ -221,6 +221,12 @@ class StateAdapter final : public StateMachine {
   }
   void set_watched(WatchedNode* node) override { watched_ = node; }
   void set_trial_bytes_max(std::uint64_t bytes) override { trial_.set_limit(bytes); }
+  bool may_save_slowly() const override {
+    return !HasPieces<S> && !(std::is_trivially_copyable_v<S> && sizeof(S) < (1u << 20));
+  }
+  void set_piece_timer(const std::function<bool()>& has_time) override {
+    trial_.set_timer(has_time);
+  }
 
   VersionRange versions() const override { return versions_of<S>(); }
   void set_version(StateVersion version) override {

@@ -30,6 +30,7 @@ void Output::clear() {
   snapshot_part.reset();
   snapshot_reads.clear();
   held_snapshot.reset();
+  at_gate = SnapshotAtGate::kNone;
   events.clear();
 }
 
@@ -191,6 +192,7 @@ void Replica::Implementation::take_output(Output& output, std::vector<AppliedRun
   shared_.outbox.take(output);
   shared_.outbox.take(applied);
   output.held_snapshot = snapshots_.sender().held();
+  output.at_gate = snapshots_.take_news_of_gate();
   if (!output.records.empty()) note_hand_over(output.sequence);
   if (!violations_.any()) return;
   // After a violation, the node sends no messages and writes no records.

@@ -154,7 +154,9 @@ struct LineOfEvent {
   }
   std::string operator()(const SnapshotTaken& e) const {
     if (!e.snapshot.has_value()) return "no snapshot";
-    return (e.snapshot->is_stub ? "stub of " : "snapshot of ") + text::round(e.snapshot->round);
+    const auto pause = std::chrono::floor<std::chrono::milliseconds>(e.pause).count();
+    return (e.snapshot->is_stub ? "stub of " : "snapshot of ") + text::round(e.snapshot->round) +
+           (pause > 0 ? ", for which this node paused " + std::to_string(pause) + " ms" : "");
   }
   std::string operator()(const SnapshotFetched& e) const {
     return "fetched the snapshot of " + text::round(e.snapshot.round);
