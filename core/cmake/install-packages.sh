@@ -7,7 +7,7 @@ SYNOD_BUILD_PACKAGES=(binutils libc6-dev ninja-build ccache libasio-dev libcerea
   libspdlog-dev libtomlplusplus-dev libsqlite3-dev liburing-dev liblua5.1-0-dev lua-bitop-dev libboost-dev)
 # To build and run the tests besides.
 SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium curl openssl iproute2
-  sqlite3 librocksdb-dev libprotobuf-dev protobuf-compiler libfuse3-dev e2fsprogs xfsprogs)
+  sqlite3 librocksdb-dev libprotobuf-dev protobuf-compiler libfuse3-dev e2fsprogs xfsprogs python3-jsonschema)
 # Redis and its clients, for the tests of the store.
 SYNOD_STORE_PACKAGES=(redis-tools python3-redis python3-rq libhiredis-dev)
 # To build the manual as a site.

@@ -88,6 +88,7 @@ nav:
       - reference/headers.md
       - reference/options.md
       - reference/errors.md
+      - reference/http.md
       - The command synod: reference/command.md
       - reference/older-releases.md
   - Internals:

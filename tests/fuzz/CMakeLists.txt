@@ -35,7 +35,7 @@ set(certificate_uri_fuzz_sources ${optional}/tls/certificate.cpp ${optional}/tls
                                  ${optional}/tls/verify_errors.cpp ${core}/host/tcp/certificate_watch.cpp)
 set(client_messages_fuzz_links synod::node)
 set(client_messages_fuzz_sources ${optional}/requests/client_messages.cpp)
-set(http_request_fuzz_links synod::node synod::state Boost::headers nlohmann_json::nlohmann_json absl::statusor
+set(http_request_fuzz_links synod::node synod::state Boost::headers absl::statusor
                             absl::strings absl::time)
 file(GLOB http_request_fuzz_sources ${optional}/http/json_*.cpp)
 list(APPEND http_request_fuzz_sources ${optional}/http/problem.cpp ${optional}/http/request_reader.cpp

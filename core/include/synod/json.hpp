@@ -5,25 +5,7 @@
 //
 //   void serialize(auto& archive) { archive(CEREAL_NVP(payer), cereal::make_nvp("sum", sum_)); }
 //
-// - A struct is an object. Its fields without a name are called value0, value1, and so on, and
-//   those of a base class are its own. An unknown field is an error. So is a missing one, unless it
-//   is an optional, a pointer, a vector, a deque, a list or a map: that is then empty.
-// - A variant is an object with one key, which names the alternative: {"Transfer": {…}}. The name
-//   is the class's static member kJsonName, or else the class's own name without its namespaces. So
-//   give a class a kJsonName when you rename it. The standard's types are called null, bool,
-//   integer, real, text and bytes. Any other alternative, and one whose name an earlier one has, is
-//   called by its index.
-// - An integer beyond 2^53 - 1 is written as a string, because JavaScript would round it. Any
-//   integer may be given as a number or as a string. A double may be "NaN", "Infinity" or
-//   "-Infinity".
-// - A std::string that is not UTF-8 is {"base64": "…"}. Bytes are a string in base64, and so is a
-//   type that has only a ValueFormat.
-// - An empty optional or pointer is null. A pair, a tuple and an array are arrays. A map is an
-//   object if its keys are strings of UTF-8, and otherwise an array of pairs.
-// - An enumeration is a number. If its namespace has a function json_names(E), which returns a
-//   std::array of std::string_view for the values 0, 1, 2, …, it is one of these names.
-//
-// A text may have 128 levels. A class version is not written: functions get the current one.
+// docs/reference/http.md has the JSON of each kind of type.
 #pragma once
 
 #include <concepts>

@@ -12,10 +12,11 @@ namespace synod {
 // Specialise it, next to T:
 //
 //   static std::string write(const T& value);           // Returns one value of JSON.
-//   static void read(std::string_view json, T& value);  // `json` is well-formed, but may be
-//   hostile.
+//   static void read(std::string_view json, T& value);  // `json` is well-formed, but untrusted.
+//   static constexpr std::string_view kSchema = R"({"type":"string"})";  // Optional.
 //
-// Both throw to refuse a value, and may run on any thread. synod/json_protobuf.hpp is an example.
+// Both functions throw to refuse a value, and may run on any thread. synod/json_protobuf.hpp is an
+// example. kSchema is an object of JSON Schema 2020-12; without it, the schema admits any value.
 template <class T>
 struct JsonFormat {};
 

@@ -1,33 +1,13 @@
 #include <algorithm>
-#include <charconv>
-#include <cmath>
-#include <limits>
-#include <optional>
 #include <stdexcept>
+#include <utility>
 
 #include <absl/strings/escaping.h>
-#include <nlohmann/json.hpp>
 
 #include <synod/http/detail/json_text.hpp>
 
 namespace synod::json {
 namespace {
-
-template <class Number>
-std::optional<Number> number_in(std::string_view text) {
-  Number value{};
-  const char* const end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, value);
-  return error == std::errc() && stop == end ? std::optional(value) : std::nullopt;
-}
-
-template <class Number>
-Number integer_in(std::string_view text, Number min, Number max) {
-  const std::optional<Number> value = number_in<Number>(text);
-  if (value.has_value() && *value >= min && *value <= max) return *value;
-  Reader::refuse("this must be an integer from " + std::to_string(min) + " to " +
-                 std::to_string(max));
-}
 
 std::string from_base64(std::string_view text) {
   std::string bytes;
@@ -36,106 +16,19 @@ std::string from_base64(std::string_view text) {
   return bytes;
 }
 
-template <class Name>
-std::string list_of(std::span<const Name> names) {
+std::string list_of(std::span<const std::string> names) {
   std::string list;
-  for (const Name& name : names) list.append(list.empty() ? "\"" : ", \"").append(name) += '"';
+  for (const std::string& name : names)
+    list.append(list.empty() ? "\"" : ", \"").append(name) += '"';
   return list;
 }
 
 }  // namespace
 
-enum class Kind : std::uint8_t { kNull, kFalse, kTrue, kNumber, kString, kObject, kArray };
-
-struct Reader::Token {
-  Kind kind = Kind::kNull;
-  bool is_visited = false;  // Only for a key.
-  // For an object or an array: the place after its last token, and the number of its members. For
-  // a string or a number: its part of `texts_`.
-  std::uint32_t at = 0;
-  std::uint32_t size = 0;
-};
-
-struct Reader::Level {
-  std::size_t place = 0;  // Of the value.
-  Shape shape = Shape::kPlain;
-  std::size_t next = 0;  // The place of the member that follows the last one visited in order.
-  std::size_t visited = 0;
-  std::size_t unnamed = 0;
-  std::string missing = {};  // The first required member that the object lacks.
-};
-
-// Gets the events of nlohmann/json. Its own tree would take more memory, and would hide a key that
-// comes twice.
-class Reader::Parser {
- public:
-  explicit Parser(Reader& reader) : tokens_(reader.tokens_), texts_(reader.texts_) {}
-
-  bool null() { return add(Kind::kNull); }
-  bool boolean(bool value) { return add(value ? Kind::kTrue : Kind::kFalse); }
-  bool number_integer(std::int64_t value) { return add(Kind::kNumber, std::to_string(value)); }
-  bool number_unsigned(std::uint64_t value) { return add(Kind::kNumber, std::to_string(value)); }
-  // The parser has replaced the point by that of the locale.
-  bool number_float(double /*value*/, std::string text) {
-    std::ranges::replace(text, ',', '.');
-    return add(Kind::kNumber, text);
-  }
-  bool string(const std::string& text) { return add(Kind::kString, text); }
-  static bool binary(const nlohmann::json::binary_t& /*bytes*/) { return false; }
-  bool key(const std::string& text) {
-    ++tokens_[open_.back()].size;
-    return add(Kind::kString, text);
-  }
-  bool start_object(std::size_t /*size*/) { return open(Kind::kObject); }
-  bool start_array(std::size_t /*size*/) { return open(Kind::kArray); }
-  bool end_object() { return end_array(); }
-  bool end_array() {
-    tokens_[open_.back()].at = static_cast<std::uint32_t>(tokens_.size());
-    open_.pop_back();
-    return true;
-  }
-  // The parser's own message quotes the input, without a limit.
-  static bool parse_error(std::size_t place, const std::string& /*token*/,
-                          const nlohmann::json::exception& /*error*/) {
-    refuse("this is not JSON in UTF-8: the first mistake ends at byte " + std::to_string(place));
-  }
-
- private:
-  bool add(Kind kind, std::string_view text = {}) {
-    if (!open_.empty() && tokens_[open_.back()].kind == Kind::kArray) ++tokens_[open_.back()].size;
-    tokens_.push_back({kind, false, static_cast<std::uint32_t>(texts_.size()),
-                       static_cast<std::uint32_t>(text.size())});
-    texts_ += text;
-    return true;
-  }
-  bool open(Kind kind) {
-    if (open_.size() == kDepthMax)
-      refuse("the JSON has more than " + std::to_string(kDepthMax) + " levels");
-    add(kind);
-    open_.push_back(tokens_.size() - 1);
-    return true;
-  }
-
-  std::vector<Token>& tokens_;
-  std::string& texts_;
-  std::vector<std::size_t> open_;  // The places of the objects and arrays that have not ended.
-};
-
 Reader::Reader() = default;
 Reader::~Reader() = default;
 
 void Reader::refuse(const std::string& why) { throw std::runtime_error(why); }
-
-void Reader::parse(std::string_view text) {
-  if (text.size() > std::numeric_limits<std::uint32_t>::max()) refuse("the JSON has 4 GiB or more");
-  // The parser would take it for the end of the text.
-  if (text.contains('\0')) refuse("this is not JSON: it has a zero byte");
-  tokens_.reserve(16);
-  levels_.reserve(4);
-  Parser parser(*this);
-  if (!nlohmann::json::sax_parse(text.begin(), text.end(), &parser)) refuse("this is not JSON");
-  levels_.emplace_back();
-}
 
 const Reader::Token& Reader::token() const { return tokens_[levels_.back().place]; }
 
@@ -167,7 +60,7 @@ std::string Reader::path() const {
 
 void Reader::begin(Shape shape) {
   if (shape == Shape::kObject && !is_object()) refuse("this must be an object");
-  if (shape == Shape::kArray && token().kind != Kind::kArray) refuse("this must be an array");
+  if (shape == Shape::kArray && !is_array()) refuse("this must be an array");
   levels_.back().shape = shape;
   levels_.back().next = levels_.back().place + 1;
 }
@@ -185,7 +78,7 @@ bool Reader::enter(const char* name) {
     levels_.push_back({std::exchange(level.next, after(level.next))});
     return true;
   }
-  absent_ = name != nullptr ? name : "value" + std::to_string(level.unnamed++);
+  absent_ = name != nullptr ? name : name_at(level.unnamed++);
   for (std::size_t key = level.place + 1; key < token().at; key = after(key + 1)) {
     if (tokens_[key].is_visited || text_at(key) != absent_) continue;
     enter_member(key);
@@ -204,6 +97,19 @@ std::string_view Reader::enter_key() {
   const std::size_t key = std::exchange(levels_.back().next, after(levels_.back().next + 1));
   enter_member(key);
   return text_at(key);
+}
+
+void Reader::enter_item(absl::FunctionRef<void()> read_key) {
+  if (is_object()) {
+    enter_key();
+    levels_.push_back({levels_.back().place - 1});
+  } else {
+    (void)enter(nullptr);
+    begin(Shape::kArray);
+    (void)enter(nullptr);
+  }
+  read_key();
+  leave();
 }
 
 std::size_t Reader::enter_choice(std::span<const std::string> names) {
@@ -247,7 +153,7 @@ std::uint64_t Reader::length() {
   }
   if (!enter(nullptr)) refuse("this lacks the length " + absent_);
   // cereal makes room for any length, but each element takes at least one token.
-  const std::uint64_t elements = integer(tokens_.size());
+  const auto elements = static_cast<std::uint64_t>(integer(0, tokens_.size()));
   leave();
   return elements;
 }
@@ -261,36 +167,17 @@ std::size_t Reader::left() const {
 bool Reader::is_null() const { return token().kind == Kind::kNull; }
 bool Reader::is_string() const { return token().kind == Kind::kString; }
 bool Reader::is_object() const { return token().kind == Kind::kObject; }
+bool Reader::is_array() const { return token().kind == Kind::kArray; }
+bool Reader::is_number() const { return token().kind == Kind::kNumber; }
 
 std::string_view Reader::scalar() const {
-  return is_string() || token().kind == Kind::kNumber ? text_at(levels_.back().place) : "";
+  return is_string() || is_number() ? text_at(levels_.back().place) : "";
 }
 
 bool Reader::boolean() const {
   if (token().kind != Kind::kTrue && token().kind != Kind::kFalse)
     refuse("this must be true or false");
   return token().kind == Kind::kTrue;
-}
-
-std::int64_t Reader::integer(std::int64_t min, std::int64_t max) const {
-  return integer_in(scalar(), min, max);
-}
-
-std::uint64_t Reader::integer(std::uint64_t max) const {
-  return integer_in<std::uint64_t>(scalar(), 0, max);
-}
-
-double Reader::real(double max) const {
-  using Limits = std::numeric_limits<double>;
-  if (scalar() == "NaN") return Limits::quiet_NaN();
-  if (scalar() == "Infinity") return Limits::infinity();
-  if (scalar() == "-Infinity") return -Limits::infinity();
-  if (token().kind != Kind::kNumber) refuse("this must be a number");
-  const std::optional<double> value = number_in<double>(scalar());
-  // The shortest text of the largest float is a little above it.
-  if (!value.has_value() || std::abs(*value) * (1 - 0x1p-25) > max)
-    refuse("this number is out of range");
-  return std::clamp(*value, -max, max);
 }
 
 std::string Reader::text() const {
@@ -309,7 +196,13 @@ Bytes Reader::bytes() const {
   return {all.begin(), all.end()};
 }
 
-std::size_t Reader::choice(std::span<const std::string_view> names) const {
+void Reader::bytes(std::span<std::byte> to) const {
+  const Bytes all = bytes();
+  if (all.size() != to.size()) refuse("this must have " + std::to_string(to.size()) + " bytes");
+  std::ranges::copy(all, to.begin());
+}
+
+std::size_t Reader::choice(std::span<const std::string> names) const {
   const auto found = is_string() ? std::ranges::find(names, scalar()) : names.end();
   if (found == names.end()) refuse("this must be one of " + list_of(names));
   return static_cast<std::size_t>(found - names.begin());
@@ -332,7 +225,7 @@ void Reader::write(std::size_t place, Writer& out) const {
   const bool has_keys = value.kind == Kind::kObject;
   out.begin(has_keys ? Shape::kObject : Shape::kArray);
   for (std::size_t member = place + 1; member < value.at; member = after(member)) {
-    has_keys ? out.enter_key(text_at(member++)) : out.enter(nullptr);
+    has_keys ? out.enter_key([&] { out.text(text_at(member++)); }) : out.enter(nullptr);
     write(member, out);
     out.leave();
   }

@@ -1,50 +1,54 @@
 #include <algorithm>
-#include <array>
-#include <charconv>
-#include <cmath>
-#include <iterator>
+#include <stdexcept>
 
 #include <absl/strings/escaping.h>
 
 #include <synod/detail/encoding/json_string.hpp>
 #include <synod/http/detail/json_text.hpp>
-#include <synod/text.hpp>
+
+#include "base/utf8.hpp"
+#include "http/json_stand_ins.hpp"
 
 namespace synod::json {
 namespace {
 
-// A double holds every integer up to this one, and the next.
-constexpr std::int64_t kExactMax = (std::int64_t{1} << 53) - 1;
-
-template <class Number>
-void put_number(std::string& out, Number value, bool is_quoted = false) {
-  std::array<char, 32> digits{};
-  if (is_quoted) out += '"';
-  out.append(digits.data(), std::to_chars(digits.begin(), digits.end(), value).ptr);
-  if (is_quoted) out += '"';
-}
+// A long string is written in parts, so that the limit is checked between them, and a part is still
+// in the cache for its second pass. Base64 needs a multiple of three.
+constexpr std::size_t kStringPartBytes = 12 << 10;
 
 }  // namespace
 
-Writer::Writer(std::string& out) : out_(out) {
+Writer::Writer(std::string& out, std::size_t bytes_max) : out_(out), bytes_max_(bytes_max) {
   levels_.reserve(8);
   levels_.emplace_back();
 }
 
 void Writer::enter(const char* name) {
   Level& level = levels_.back();
-  if (level.shape == Shape::kStruct || level.shape == Shape::kObject)
-    return name != nullptr ? enter_key(name) : enter_key("value" + std::to_string(level.unnamed++));
+  if (level.shape == Shape::kStruct || level.shape == Shape::kObject) {
+    const std::size_t place = name == nullptr ? level.unnamed++ : 0;
+    return enter_key([&] { name != nullptr ? text(name) : text(name_at(place)); });
+  }
   if (level.shape == Shape::kArray) separate();
   levels_.emplace_back();
 }
 
-void Writer::enter_key(std::string_view key) {
+void Writer::enter_key(absl::FunctionRef<void()> write_key) {
   levels_.back().shape = Shape::kObject;
   separate();
-  quote(key);
-  out_ += ':';
+  const std::size_t first = out_.size();
   levels_.emplace_back();
+  write_key();
+  if (out_[first] != '"') out_.insert(first, 1, '"') += '"';
+  out_ += ':';
+}
+
+// The eighth is for escapes, so that a long string is not moved just before its end.
+void Writer::make_room(std::size_t bytes) {
+  const std::size_t size = out_.size() + bytes;
+  if (size > bytes_max_)
+    throw std::length_error("the JSON has more than " + std::to_string(bytes_max_) + " bytes");
+  if (size > out_.capacity()) out_.reserve(size + bytes / 8);
 }
 
 void Writer::separate() {
@@ -55,10 +59,12 @@ void Writer::separate() {
 void Writer::leave() {
   const Level level = levels_.back();
   levels_.pop_back();
-  if (level.shape == Shape::kPlain) return;
-  const bool is_array = level.shape == Shape::kArray;
-  if (level.members == 0) out_ += is_array ? '[' : '{';
-  out_ += is_array ? ']' : '}';
+  if (level.shape != Shape::kPlain) {
+    const bool is_array = level.shape == Shape::kArray;
+    if (level.members == 0) out_ += is_array ? '[' : '{';
+    out_ += is_array ? ']' : '}';
+  }
+  make_room(0);
 }
 
 void Writer::length(std::uint64_t elements) {
@@ -68,42 +74,39 @@ void Writer::length(std::uint64_t elements) {
   leave();
 }
 
-void Writer::integer(std::int64_t value) {
-  put_number(out_, value, value > kExactMax || value < -kExactMax);
-}
-
-void Writer::integer(std::uint64_t value) {
-  put_number(out_, value, value > std::uint64_t{kExactMax});
-}
-
-void Writer::real(double value) {
-  if (std::isnan(value)) return quote("NaN");
-  if (std::isinf(value)) return quote(value > 0 ? "Infinity" : "-Infinity");
-  const std::size_t first = out_.size();
-  put_number(out_, value);
-  // Parsers take "-0" for an integer, which has no sign.
-  if (out_.find_first_of(".e", first) == std::string::npos) out_ += ".0";
-}
-
 void Writer::text(std::string_view value) {
-  if (is_utf8(value)) return quote(value);
-  out_ += R"({"base64":)";
-  bytes(std::as_bytes(std::span(value)));
-  out_ += '}';
+  make_room(value.size() + 2);
+  out_ += '"';
+  while (!value.empty()) {
+    const std::size_t valid = utf8::valid_bytes(value.substr(0, kStringPartBytes),
+                                                [](char32_t code) { return !is_stand_in(code); });
+    if (valid > 0) {
+      append_json_characters(out_, value.substr(0, valid));
+    } else {
+      utf8::append(out_, stand_in_for(value[0]));
+    }
+    value.remove_prefix(std::max<std::size_t>(valid, 1));
+    make_room(value.size() + 1);
+  }
+  out_ += '"';
 }
 
 void Writer::bytes(std::span<const std::byte> value) {
+  make_room((value.size() + 2) / 3 * 4 + 2);
   out_ += '"';
-  out_ += absl::Base64Escape({reinterpret_cast<const char*>(value.data()), value.size()});
+  for (std::size_t at = 0; at < value.size(); at += kStringPartBytes) {
+    const std::size_t size = std::min(kStringPartBytes, value.size() - at);
+    out_ += absl::Base64Escape({reinterpret_cast<const char*>(value.data() + at), size});
+  }
   out_ += '"';
 }
 
 // In JSON, a line break can only be white space.
 void Writer::raw(std::string_view value) {
-  std::ranges::replace_copy_if(
-      value, std::back_inserter(out_), [](char each) { return each == '\n' || each == '\r'; }, ' ');
+  make_room(value.size());
+  out_ += value;
+  const auto is_break = [](char each) { return each == '\n' || each == '\r'; };
+  std::ranges::replace_if(std::span(out_).last(value.size()), is_break, ' ');
 }
-
-void Writer::quote(std::string_view value) { append_json_string(out_, value); }
 
 }  // namespace synod::json

@@ -90,12 +90,7 @@ std::string flaw_in_line(std::string_view line) {
 }
 
 bool is_utf8(std::string_view text) {
-  while (!text.empty()) {
-    const utf8::Character next = utf8::first_of(text);
-    if (next.code == utf8::kInvalid) return false;
-    text.remove_prefix(next.bytes);
-  }
-  return true;
+  return utf8::valid_bytes(text, [](char32_t /*code*/) { return true; }) == text.size();
 }
 
 std::string printable_text(std::string_view text, char control) {

@@ -2,6 +2,9 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <string>
 #include <string_view>
 
 namespace synod::utf8 {
@@ -33,6 +36,33 @@ constexpr Character first_of(std::string_view text) {
     code = code << 6 | (next & 0x3f);
   }
   return is_character(code) && bytes_of(code) == bytes ? Character{code, bytes} : Character();
+}
+
+// How many bytes at the start of `text` are ASCII, or are valid characters that `accepts` takes.
+std::size_t valid_bytes(std::string_view text, auto accepts) {
+  std::size_t at = 0;
+  while (at < text.size()) {
+    if (std::uint64_t word = 0; text.size() - at >= sizeof(word)) {
+      std::memcpy(&word, text.data() + at, sizeof(word));
+      if ((word & 0x8080'8080'8080'8080) == 0) {
+        at += sizeof(word);
+        continue;
+      }
+    }
+    const Character next = first_of(text.substr(at));
+    if (next.code == kInvalid || (next.bytes > 1 && !accepts(next.code))) break;
+    at += next.bytes;
+  }
+  return at;
+}
+
+// Requires: is_character(code).
+inline void append(std::string& text, char32_t code) {
+  const std::size_t bytes = bytes_of(code);
+  const unsigned lead = bytes == 1 ? 0 : 0xff00u >> bytes;
+  text += static_cast<char>(lead | code >> 6 * (bytes - 1));
+  for (std::size_t left = bytes - 1; left-- > 0;)
+    text += static_cast<char>(0x80 | (code >> 6 * left & 0x3f));
 }
 
 }  // namespace synod::utf8

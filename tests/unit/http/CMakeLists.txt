@@ -4,6 +4,8 @@ endif()
 
 synod_add_test(http_unit_test LABEL unit PREFIX Http. SOURCES json_test.cpp request_test.cpp
                DEPENDS synod::http Boost::headers)
+synod_add_executable(json_samples SOURCES json_samples.cpp DEPENDS synod::http)
+synod_add_integration_tests(json_schema_test CASES Schemas ENVIRONMENT SYNOD_JSON_SAMPLES=$<TARGET_FILE:json_samples>)
 # Only GCC, which builds what users run, lets Boost's headers extend a namespace inside an inline one.
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_sources(http_unit_test PRIVATE own_beast_test.cpp)

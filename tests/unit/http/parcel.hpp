@@ -1,8 +1,11 @@
-// A type with every kind of field that JSON has a rule for.
+// Types with every kind of field that JSON has a rule for.
 #pragma once
 
 #include <array>
+#include <chrono>
 #include <cstdint>
+#include <expected>
+#include <limits>
 #include <map>
 #include <optional>
 #include <set>
@@ -56,5 +59,52 @@ struct Parcel {
             CEREAL_NVP(extra));
   }
 };
+
+inline Parcel full_parcel() {
+  return {.speed = Speed::kFast,
+          .stops = {{},
+                    Street{"a\"\\\n\x01é", 7},
+                    Locker{-1, 0.5},
+                    std::int64_t{1},
+                    std::int8_t{2},
+                    "x",
+                    synod::Bytes{std::byte{0xff}},
+                    std::vector{true}},
+          .weight = 2,
+          .stamps = {{"k", synod::RoundNum(9)}},
+          .extra = {{{1, 2}, synod::Payload::copy_of("abc")}}};
+}
+
+enum class Refusal : std::int16_t { kLost = -1, kMissing = 404 };
+constexpr auto json_names(Refusal /*refusal*/) {
+  return std::array{std::pair{Refusal::kLost, "lost"}, std::pair{Refusal::kMissing, "missing"}};
+}
+
+struct Order {
+  Street to = {"High Street", 1};
+  std::vector<int> sizes = {3};
+  std::optional<bool> is_insured = true;
+  std::chrono::milliseconds wait = std::chrono::milliseconds(1500);
+  std::chrono::sys_seconds due;
+  synod::LogTime taken;
+  std::expected<std::int64_t, Refusal> paid = 0;
+  std::map<Refusal, std::expected<void, std::string>> appeals;
+
+  void serialize(auto& archive) {
+    archive(CEREAL_NVP(to), CEREAL_NVP(sizes), CEREAL_NVP(is_insured), CEREAL_NVP(wait),
+            CEREAL_NVP(due), CEREAL_NVP(taken), CEREAL_NVP(paid), CEREAL_NVP(appeals));
+  }
+};
+
+inline Order extreme_order() {
+  Order order;
+  order.is_insured.reset();
+  order.wait = std::chrono::milliseconds::min();
+  order.due = std::chrono::sys_seconds::max();
+  order.taken = {synod::Duration::max()};
+  order.paid = std::numeric_limits<std::int64_t>::min();
+  order.appeals = {{Refusal::kLost, {}}, {Refusal::kMissing, std::unexpected("no")}};
+  return order;
+}
 
 }  // namespace post

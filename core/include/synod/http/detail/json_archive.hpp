@@ -1,102 +1,27 @@
 // File: json_archive.hpp
 //
-// cereal archives for the JSON that synod/json.hpp describes. Not for applications.
+// cereal archives for the JSON that docs/reference/http.md describes. Not for applications.
 #pragma once
 
-#include <algorithm>
-#include <array>
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
-#include <limits>
-#include <list>
-#include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
-#include <tuple>
 #include <type_traits>
 #include <typeindex>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include <absl/functional/function_ref.h>
 #include <absl/status/statusor.h>
 #include <cereal/cereal.hpp>
 
-#include <synod/guarded_archive.hpp>
-#include <synod/http/detail/json_text.hpp>
-#include <synod/json_format.hpp>
-#include <synod/silence.hpp>
-#include <synod/text.hpp>
+#include <synod/http/detail/json_forms.hpp>
 
 namespace synod::json {
-
-// --- Kinds of types ------------------------------------------------------------------------------
-
-// Whether T is an instance of the template.
-template <class T, template <class...> class Template>
-inline constexpr bool is_a = false;
-// It is.
-template <class... Arguments, template <class...> class Template>
-inline constexpr bool is_a<Template<Arguments...>, Template> = true;
-// Whether T is an array of a fixed size.
-template <class T>
-inline constexpr bool is_array = std::is_array_v<T>;
-// The standard's is one.
-template <class T, std::size_t kSize>
-inline constexpr bool is_array<std::array<T, kSize>> = true;
-
-// It is null if it is empty.
-template <class T>
-concept Nullable = is_a<T, std::optional> || is_a<T, std::unique_ptr>;
-// It grows at its end. Other containers go through cereal's functions.
-template <class T>
-concept Sequence = is_a<T, std::vector> || is_a<T, std::deque> || is_a<T, std::list>;
-// A map of the standard, or one with the same interface.
-template <class T>
-concept Map =
-    requires(T& map, T::key_type key) {
-      { map.try_emplace(std::move(key)).first->second } -> std::same_as<typename T::mapped_type&>;
-    } && !cereal::traits::has_member_serialize<T, GuardedOutputArchive>::value &&
-    !cereal::traits::has_member_save<T, GuardedOutputArchive>::value;
-// It stands for nothing.
-template <class T>
-concept Nothing = std::same_as<T, std::monostate> || std::same_as<T, Silence>;
-// An enumeration whose values have names.
-template <class T>
-concept NamedEnum = std::is_enum_v<T> && requires(T value) { json_names(value); };
-// Whether a T passes as the bytes of its ValueFormat.
-template <class T>
-concept PlainBytes = UsesValueFormat<T> && !HasJsonFormat<T>;
-
-// Refuses a Protobuf message whose JSON the program has not included.
-template <class T>
-constexpr void check_plain_bytes() {
-  static_assert(!(protobuf_message::Generated<T> && requires { T::GetDescriptor(); }),
-                "synod: for the JSON of a Protobuf message, include <synod/json_protobuf.hpp>");
-}
-
-// The name of an alternative of a variant; empty if it has none.
-template <class T>
-[[nodiscard]] std::string name_of() {
-  if constexpr (requires { std::string(T::kJsonName); }) return std::string(T::kJsonName);
-  if (Nothing<T>) return "null";
-  if (std::same_as<T, bool>) return "bool";
-  if (std::integral<T>) return "integer";
-  if (std::floating_point<T>) return "real";
-  if (std::same_as<T, std::string>) return "text";
-  if (std::same_as<T, Bytes> || std::same_as<T, Payload>) return "bytes";
-  return name_of_class(typeid(T));
-}
-// The names of all alternatives.
-template <class... Alternatives>
-[[nodiscard]] const std::vector<std::string>& names_of(const std::variant<Alternatives...>&) {
-  static const std::vector<std::string> names = distinct_names({name_of<Alternatives>()...});
-  return names;
-}
 
 // The version that CEREAL_CLASS_VERSION gives T in any source of the program.
 template <class T>
@@ -117,9 +42,35 @@ struct OwnFunctions {
   T& value;  // It outlives the call.
 };
 
+// The memory of a value that was just made, so that all its parts have their defaults. A local
+// variable of a load() lies outside, and may not even be initialised.
+class NewValue {
+ public:
+  // It contains nothing.
+  NewValue() = default;
+  // It only compares addresses.
+  template <class T>
+  explicit NewValue(const T& value)
+      : first_(reinterpret_cast<std::uintptr_t>(std::addressof(value))), size_(sizeof(T)) {}
+
+  // Whether `part` lies within the value.
+  [[nodiscard]] bool contains(const void* part) const {
+    return reinterpret_cast<std::uintptr_t>(part) - first_ < size_;
+  }
+
+ private:
+  std::uintptr_t first_ = 0;
+  std::size_t size_ = 0;
+};
+
+// Where it has no default, it is empty if it is omitted.
+template <class T>
+concept MayBeEmpty = Nullable<T> || Sequence<T> || Map<T>;
+
 // --- Writing -------------------------------------------------------------------------------------
 
-// What the functions of a value write to.
+// What the functions of a value write to. It also lists the fields of a class for its schema,
+// because a third archive would compile each serialize() once more.
 class OutputArchive : public cereal::OutputArchive<OutputArchive, cereal::AllowEmptyClassElision>,
                       public cereal::traits::TextArchive {
  public:
@@ -127,108 +78,59 @@ class OutputArchive : public cereal::OutputArchive<OutputArchive, cereal::AllowE
   explicit OutputArchive(Writer& writer);
   ~OutputArchive() override;
 
+  // The members that `visit` gives to an archive. They belong to `value`.
+  [[nodiscard]] static std::vector<Field> fields_of(NewValue value,
+                                                    absl::FunctionRef<void(OutputArchive&)> visit);
+
+  // For the forms.
+  [[nodiscard]] Writer& writer() const { return writer_; }
+
+  // Takes a member from the functions of a class. `name` may be null.
+  template <class T>
+  void field(const char* name, const T& value) {
+    if constexpr (is_a<T, cereal::NameValuePair>) {
+      field(value.name, value.value);
+    } else if constexpr (is_a<T, cereal::SizeTag>) {
+      length(value.size);
+    } else {
+      any_field(name, std::addressof(value), {&write_at<T>, &describe<T>, MayBeEmpty<T>});
+    }
+  }
   // Writes a member of the current value. `name` may be null.
   template <class T>
   void member(const char* name, const T& value) {
-    if constexpr (is_a<T, cereal::NameValuePair>) {
-      member(value.name, value.value);
-    } else if constexpr (is_a<T, cereal::SizeTag>) {
-      writer_.length(value.size);
-    } else {
-      writer_.enter(name);
-      write(value);
-      writer_.leave();
-    }
-  }
-
-  // Writes the current value.
-  template <class T>
-  void write(const T& value) {
-    if constexpr (HasJsonFormat<T>) {
-      writer_.raw(JsonFormat<T>::write(value));
-    } else if constexpr (Nothing<T>) {
-      writer_.null();
-    } else if constexpr (std::is_arithmetic_v<T>) {
-      write_number(value);
-    } else if constexpr (std::is_enum_v<T>) {
-      write_enum(value);
-    } else if constexpr (std::same_as<T, std::string>) {
-      writer_.text(value);
-    } else if constexpr (std::same_as<T, Bytes>) {
-      writer_.bytes(value);
-    } else if constexpr (is_a<T, cereal::BinaryData>) {
-      writer_.bytes({reinterpret_cast<const std::byte*>(value.data), value.size});
-    } else if constexpr (Nullable<T>) {
-      value ? write(*value) : writer_.null();
-    } else if constexpr (is_a<T, std::variant>) {
-      writer_.begin(Shape::kObject);
-      const char* const name = names_of(value).at(value.index()).c_str();
-      std::visit([this, name](const auto& chosen) { this->member(name, chosen); }, value);
-    } else if constexpr (Sequence<T> || is_array<T>) {
-      writer_.begin(Shape::kArray);
-      for (const auto& element : value) member(nullptr, element);
-    } else if constexpr (is_a<T, std::pair> || is_a<T, std::tuple>) {
-      writer_.begin(Shape::kArray);
-      std::apply([&](const auto&... each) { (this->member(nullptr, each), ...); }, value);
-    } else if constexpr (Map<T>) {
-      write_map(value);
-    } else if constexpr (UsesValueFormat<T>) {
-      check_plain_bytes<T>();
-      Bytes bytes;
-      ValueFormat<T>::write(value, bytes);
-      writer_.bytes(bytes);
-    } else {
-      if (!cereal::traits::has_minimal_output_serialization<T, OutputArchive>::value)
-        writer_.begin(Shape::kStruct);
-      (*this)(OwnFunctions<const T>{value});
-    }
-  }
-
- private:
-  template <class T>
-  void write_number(T value) {
-    if constexpr (std::same_as<T, bool>) {
-      writer_.boolean(value);
-    } else if constexpr (std::floating_point<T>) {
-      writer_.real(value);
-    } else {
-      writer_.integer(std::conditional_t<std::is_signed_v<T>, std::int64_t, std::uint64_t>{value});
-    }
-  }
-  template <class T>
-  void write_enum(T value) {
-    if constexpr (NamedEnum<T>) {
-      const auto names = json_names(value);
-      const auto place = static_cast<std::size_t>(value);
-      if (place < names.size()) return writer_.text(names[place]);
-    }
-    write_number(static_cast<std::underlying_type_t<T>>(value));
-  }
-  template <class T>
-  void write_map(const T& map) {
-    if constexpr (std::same_as<typename T::key_type, std::string>) {
-      if (std::ranges::all_of(map, [](const auto& item) { return is_utf8(item.first); })) {
-        writer_.begin(Shape::kObject);
-        for (const auto& [key, value] : map) write_item(key, value);
-        return;
-      }
-    }
-    writer_.begin(Shape::kArray);
-    for (const auto& item : map) member(nullptr, item);
-  }
-  template <class T>
-  void write_item(const std::string& key, const T& value) {
-    writer_.enter_key(key);
+    writer_.enter(name);
     write(value);
     writer_.leave();
   }
+  // Writes the current value.
+  template <class T>
+  void write(const T& value) {
+    Form<T>::write(*this, value);
+  }
+
+ private:
+  struct FieldType {
+    void (*write)(OutputArchive& out, const void* value);
+    Describe describe;
+    bool may_be_empty;
+  };
+
+  template <class T>
+  static void write_at(OutputArchive& out, const void* value) {
+    out.write(*static_cast<const T*>(value));
+  }
+  void length(std::uint64_t elements);
+  void any_field(const char* name, const void* value, const FieldType& type);
 
   Writer& writer_;
+  std::vector<Field>* fields_ = nullptr;  // If it is set, fields are listed here and not written.
+  NewValue listed_;
 };
 
 // --- Reading -------------------------------------------------------------------------------------
 
-// What the functions of a value read from. A container grows only as its elements are really read.
+// What the functions of a value read from.
 class InputArchive : public cereal::InputArchive<InputArchive, cereal::AllowEmptyClassElision>,
                      public cereal::traits::TextArchive {
  public:
@@ -238,6 +140,8 @@ class InputArchive : public cereal::InputArchive<InputArchive, cereal::AllowEmpt
 
   // How many fields of the current struct were not read yet: for fields that only some values have.
   [[nodiscard]] std::size_t left() const { return reader_.left(); }
+  // For the forms.
+  [[nodiscard]] Reader& reader() const { return reader_; }
 
   // Reads a member of the current value. `name` may be null.
   template <class T>
@@ -249,133 +153,39 @@ class InputArchive : public cereal::InputArchive<InputArchive, cereal::AllowEmpt
     } else if (reader_.enter(name)) {
       read(value);
       reader_.leave();
-    } else if constexpr (Nullable<T> || Sequence<T> || Map<T>) {
+    } else if (new_value_.contains(std::addressof(value))) {
+      return;  // It keeps its default.
+    } else if constexpr (MayBeEmpty<T>) {
       value = T();
     } else {
       reader_.miss();
       if constexpr (std::is_scalar_v<T>) value = T();  // A load() may go on with it.
     }
   }
-
+  // If the current value is an object, reads its only member and returns true.
+  template <class T>
+  [[nodiscard]] bool wrapped(const char* name, T& value) {
+    if (!reader_.is_object()) return false;
+    reader_.begin(Shape::kObject);
+    member(name, value);
+    return true;
+  }
   // Reads the current value.
   template <class T>
   void read(T& value) {
-    if constexpr (HasJsonFormat<T>) {
-      JsonFormat<T>::read(reader_.raw(), value);
-    } else if constexpr (Nothing<T>) {
-      if (!reader_.is_null()) reader_.begin(Shape::kObject);
-    } else if constexpr (std::is_arithmetic_v<T>) {
-      value = read_number<T>();
-    } else if constexpr (std::is_enum_v<T>) {
-      value = read_enum<T>();
-    } else if constexpr (std::same_as<T, std::string>) {
-      value = reader_.text();
-    } else if constexpr (std::same_as<T, Bytes>) {
-      value = reader_.bytes();
-    } else if constexpr (is_a<T, cereal::BinaryData>) {
-      read_binary(value.data, value.size);
-    } else if constexpr (Nullable<T>) {
-      read_nullable(value);
-    } else if constexpr (is_a<T, std::variant>) {
-      read_variant(value, std::make_index_sequence<std::variant_size_v<T>>());
-    } else if constexpr (Sequence<T>) {
-      read_sequence(value);
-    } else if constexpr (is_array<T>) {
-      reader_.begin(Shape::kArray);
-      for (auto& element : value) member(nullptr, element);
-    } else if constexpr (is_a<T, std::pair> || is_a<T, std::tuple>) {
-      reader_.begin(Shape::kArray);
-      std::apply([&](auto&... each) { (this->member(nullptr, each), ...); }, value);
-    } else if constexpr (Map<T>) {
-      read_map(value);
-    } else if constexpr (UsesValueFormat<T>) {
-      check_plain_bytes<T>();
-      ValueFormat<T>::read(reader_.bytes(), value);
-    } else {
-      read_by_own_functions(value);
-    }
+    Form<T>::read(*this, value);
+  }
+  // The same for a value that was just made. Its omitted fields stay as they are.
+  template <class T>
+  void read_new(T& value) {
+    const NewValue outer = std::exchange(new_value_, NewValue(value));
+    read(value);
+    new_value_ = outer;
   }
 
  private:
-  void read_binary(void* to, std::uint64_t size);
-  template <class T>
-  void read_by_own_functions(T& value);
-  template <class T>
-  [[nodiscard]] T read_number() const {
-    using Limits = std::numeric_limits<T>;
-    if constexpr (std::same_as<T, bool>) {
-      return reader_.boolean();
-    } else if constexpr (std::floating_point<T>) {
-      return static_cast<T>(reader_.real(Limits::max()));
-    } else if constexpr (std::is_signed_v<T>) {
-      return static_cast<T>(reader_.integer(Limits::min(), Limits::max()));
-    } else {
-      return static_cast<T>(reader_.integer(Limits::max()));
-    }
-  }
-  template <class T>
-  [[nodiscard]] T read_enum() const {
-    if constexpr (NamedEnum<T>) {
-      return static_cast<T>(reader_.choice(json_names(T())));
-    } else {
-      return static_cast<T>(read_number<std::underlying_type_t<T>>());
-    }
-  }
-  template <class T>
-  void read_nullable(T& value) {
-    value.reset();
-    if (reader_.is_null()) return;
-    if constexpr (is_a<T, std::optional>) {
-      value.emplace();
-    } else {
-      value.reset(cereal::access::construct<typename T::element_type>());
-    }
-    read(*value);
-  }
-  template <class T, std::size_t... kPlaces>
-  void read_variant(T& value, std::index_sequence<kPlaces...> /*places*/) {
-    const std::size_t place = reader_.enter_choice(names_of(value));
-    ((place == kPlaces ? read(value.template emplace<kPlaces>()) : void()), ...);
-    reader_.leave();
-  }
-  template <class T>
-  void read_sequence(T& elements) {
-    elements.clear();
-    for (reader_.begin(Shape::kArray); reader_.left() > 0;) {
-      if constexpr (std::same_as<typename T::value_type, bool>) {
-        bool element = false;
-        member(nullptr, element);
-        elements.push_back(element);
-      } else {
-        member(nullptr, elements.emplace_back());
-      }
-    }
-  }
-  template <class T>
-  void read_map(T& map) {
-    const auto place_for = [&map](T::key_type key) -> auto& {
-      const auto [item, is_new] = map.try_emplace(std::move(key));
-      if (!is_new) Reader::refuse("this key comes twice");
-      return item->second;
-    };
-    map.clear();
-    if constexpr (std::same_as<typename T::key_type, std::string>) {
-      if (reader_.is_object()) {
-        for (reader_.begin(Shape::kObject); reader_.left() > 0; reader_.leave())
-          read(place_for(std::string(reader_.enter_key())));
-        return;
-      }
-    }
-    for (reader_.begin(Shape::kArray); reader_.left() > 0; reader_.leave()) {
-      (void)reader_.enter(nullptr);
-      reader_.begin(Shape::kArray);
-      typename T::key_type key{};
-      member(nullptr, key);
-      member(nullptr, place_for(std::move(key)));
-    }
-  }
-
   Reader& reader_;
+  NewValue new_value_;
 };
 
 }  // namespace synod::json
@@ -394,7 +204,7 @@ inline void cereal::OutputArchive<synod::json::OutputArchive,
   } else if constexpr (std::is_base_of_v<traits::detail::BaseCastBase, Plain>) {
     self->processImpl(head);
   } else {
-    self->member(nullptr, head);
+    self->field(nullptr, head);
   }
 }
 // The same for reading.
@@ -428,12 +238,42 @@ inline std::uint32_t cereal::InputArchive<synod::json::InputArchive,
 
 namespace synod::json {
 
+// An object of the fields that the class's functions name, unless they begin with a length.
 template <class T>
-void InputArchive::read_by_own_functions(T& value) {
-  if (!cereal::traits::has_minimal_input_serialization<T, InputArchive>::value)
-    reader_.begin(Shape::kStruct);
-  (*this)(OwnFunctions<T>{value});
-}
+struct ClassForm {
+  static void write(auto& out, const T& value) {
+    if (functions() != Functions::kMinimal) out.writer().begin(Shape::kStruct);
+    out(OwnFunctions<const T>{value});
+  }
+  static void read(auto& in, T& value) {
+    if (!cereal::traits::has_minimal_input_serialization<T, InputArchive>::value)
+      in.reader().begin(Shape::kStruct);
+    in(OwnFunctions<T>{value});
+  }
+  // The default value may be too large for the stack.
+  static std::string schema([[maybe_unused]] Schemas& schemas) {
+    if constexpr (std::is_default_constructible_v<T>) {
+      return schemas.of_class(typeid(T), functions(), [] {
+        const auto value = std::make_unique<T>();
+        return OutputArchive::fields_of(
+            NewValue(*value), [&value](OutputArchive& out) { out(OwnFunctions<const T>{*value}); });
+      });
+    }
+    return kAnySchema;
+  }
+
+ private:
+  static constexpr Functions functions() {
+    namespace traits = cereal::traits;
+    if (traits::has_minimal_output_serialization<T, OutputArchive>::value)
+      return Functions::kMinimal;
+    const bool has_save = traits::has_member_save<T, OutputArchive>::value ||
+                          traits::has_non_member_save<T, OutputArchive>::value ||
+                          traits::has_member_versioned_save<T, OutputArchive>::value ||
+                          traits::has_non_member_versioned_save<T, OutputArchive>::value;
+    return has_save ? Functions::kSave : Functions::kSerialize;
+  }
+};
 
 // --- Whole values --------------------------------------------------------------------------------
 
@@ -442,10 +282,10 @@ template <class T>
 void write(const T& value, Writer& writer) {
   OutputArchive(writer).write(value);
 }
-// Reads the reader's current value. It throws if that is wrong.
+// Reads the reader's current value into one that was just made. It throws if the text is wrong.
 template <class T>
 void read(Reader& reader, T& value) {
-  InputArchive(reader).read(value);
+  InputArchive(reader).read_new(value);
 }
 
 // What is wrong with a text.
@@ -459,7 +299,9 @@ struct Mistake {
 // Parses `text` and lets `visit` read it. It catches all exceptions.
 [[nodiscard]] std::optional<Mistake> read_text(std::string_view text,
                                                absl::FunctionRef<void(Reader&)> visit);
-// Returns what `visit` writes. It catches all exceptions.
-[[nodiscard]] absl::StatusOr<std::string> write_text(absl::FunctionRef<void(Writer&)> visit);
+// Returns what `visit` writes, in the one buffer that it was written to. It catches all exceptions,
+// and fails with kResourceExhausted if the text would exceed `bytes_max`, or memory runs out.
+[[nodiscard]] absl::StatusOr<std::string> write_text(absl::FunctionRef<void(Writer&)> visit,
+                                                     std::size_t bytes_max = SIZE_MAX);
 
 }  // namespace synod::json
