@@ -40,7 +40,7 @@ class Synod(ConanFile):
             self.requires(reference, transitive_headers=True, transitive_libs=True)
         if self.options.http:
             self.requires("boost/[>=1.74.0 <2]", options={"header_only": True})
-        if self.options.command or self.options.http:
+        if self.options.command:
             self.requires("nlohmann_json/[>=3.11.2 <4]")
 
     def validate(self):

@@ -18,7 +18,7 @@ class Reader::Parser {
       : tokens_(reader.tokens_), texts_(reader.texts_), size_(text.size()), rest_(text) {}
 
   void whole_text() {
-    const std::size_t valid = utf8::valid_bytes(rest_, [](char32_t /*code*/) { return true; });
+    const std::size_t valid = utf8::valid_bytes(rest_);
     if (valid < size_) rest_.remove_prefix(valid);
     require(valid == size_);
     take(kByteOrderMark);

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <stdexcept>
+#include <utility>
 
 #include <absl/strings/escaping.h>
 
@@ -15,6 +16,20 @@ namespace {
 // A long string is written in parts, so that the limit is checked between them, and a part is still
 // in the cache for its second pass. Base64 needs a multiple of three.
 constexpr std::size_t kStringPartBytes = 12 << 10;
+
+void append_valid_text(std::string& out, std::string_view text) {
+  for (std::size_t at = 0; (at = text.find(kStandInStart, at)) != std::string_view::npos;) {
+    const utf8::Character next = utf8::first_of(text.substr(at));
+    if (!is_stand_in(next.code)) {
+      at += next.bytes;
+      continue;
+    }
+    append_json_characters(out, text.substr(0, at));
+    for (const char byte : text.substr(at, next.bytes)) utf8::append(out, stand_in_for(byte));
+    text.remove_prefix(std::exchange(at, 0) + next.bytes);
+  }
+  append_json_characters(out, text);
+}
 
 }  // namespace
 
@@ -78,10 +93,9 @@ void Writer::text(std::string_view value) {
   make_room(value.size() + 2);
   out_ += '"';
   while (!value.empty()) {
-    const std::size_t valid = utf8::valid_bytes(value.substr(0, kStringPartBytes),
-                                                [](char32_t code) { return !is_stand_in(code); });
+    const std::size_t valid = utf8::valid_bytes(value.substr(0, kStringPartBytes));
     if (valid > 0) {
-      append_json_characters(out_, value.substr(0, valid));
+      append_valid_text(out_, value.substr(0, valid));
     } else {
       utf8::append(out_, stand_in_for(value[0]));
     }

@@ -89,9 +89,7 @@ std::string flaw_in_line(std::string_view line) {
   return {};
 }
 
-bool is_utf8(std::string_view text) {
-  return utf8::valid_bytes(text, [](char32_t /*code*/) { return true; }) == text.size();
-}
+bool is_utf8(std::string_view text) { return utf8::valid_bytes(text) == text.size(); }
 
 std::string printable_text(std::string_view text, char control) {
   return with_escapes(text, {}, control, false);

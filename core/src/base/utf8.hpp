@@ -2,8 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
-#include <cstring>
 #include <string>
 #include <string_view>
 
@@ -38,23 +36,8 @@ constexpr Character first_of(std::string_view text) {
   return is_character(code) && bytes_of(code) == bytes ? Character{code, bytes} : Character();
 }
 
-// How many bytes at the start of `text` are ASCII, or are valid characters that `accepts` takes.
-std::size_t valid_bytes(std::string_view text, auto accepts) {
-  std::size_t at = 0;
-  while (at < text.size()) {
-    if (std::uint64_t word = 0; text.size() - at >= sizeof(word)) {
-      std::memcpy(&word, text.data() + at, sizeof(word));
-      if ((word & 0x8080'8080'8080'8080) == 0) {
-        at += sizeof(word);
-        continue;
-      }
-    }
-    const Character next = first_of(text.substr(at));
-    if (next.code == kInvalid || (next.bytes > 1 && !accepts(next.code))) break;
-    at += next.bytes;
-  }
-  return at;
-}
+// How many bytes at the start of `text` are whole and valid characters.
+[[nodiscard]] std::size_t valid_bytes(std::string_view text);
 
 // Requires: is_character(code).
 inline void append(std::string& text, char32_t code) {
