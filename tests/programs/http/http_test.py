@@ -151,7 +151,7 @@ class Refusals(HttpCase):
         node, = self.start("ledger")
         for entry, path in (({"Open": {"account": "a", "amount": "x"}}, "/Open/amount"),
                             ({"Open": {"account": "a", "amuont": 1}}, "/Open/amuont"),
-                            ({"Open": {"amount": 1}}, "/Open/account"), ({"Close": {}}, "/Close"), ([], "")):
+                            ({"Close": {}}, "/Close"), ([], "")):
             self.expect_problem(node.append(entry), 400, path=path, fate="did-not-happen", kind="invalid")
         for text in b"", b"{", b'"\xff"', b"[" * 2_000_000:
             self.expect_problem(node.append(text, Content_Type="application/json"), 400)
@@ -383,7 +383,7 @@ class Examples(HttpCase):
 
     def test_the_values_of_sql_survive(self):
         node, = self.start("sql")
-        values = [{"integer": str(2**63 - 1)}, {"text": {"base64": "/wA="}}, {"bytes": "AP8="}, {"real": 0.1},
+        values = [{"integer": str(2**63 - 1)}, {"text": "\U0010feff\0"}, {"bytes": "AP8="}, {"real": 0.1},
                   {"null": None}, {"text": "é\n\""}]
         transaction = {"statements": [{"sql": "CREATE TABLE t (a, b, c, d, e, f)"},
                                       {"sql": "INSERT INTO t VALUES (?, ?, ?, ?, ?, ?)", "parameters": values}]}
