@@ -26,6 +26,8 @@ synod_switch(SYNOD_BY_FOLDER "Compile each folder of the protocol, and its tests
 set(SYNOD_PROGRAM_FLAGS "" CACHE STRING "More compiler flags for the examples and the tests, as a list")
 set(SYNOD_TEST_FLAGS "" CACHE STRING "More compiler flags for the tests alone, as a list")
 set(SYNOD_UNOPTIMISED "" CACHE STRING "Targets to compile with -O0, as a list")
+mark_as_advanced(SYNOD_BENCH SYNOD_FUZZ SYNOD_WERROR SYNOD_MUTANTS SYNOD_PRECOMPILE SYNOD_BY_FOLDER
+                 SYNOD_PROGRAM_FLAGS SYNOD_TEST_FLAGS SYNOD_UNOPTIMISED)
 
 # Synod has no modules, and CMake would not combine the sources that it scans for them.
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
@@ -141,3 +143,4 @@ foreach(target IN LISTS SYNOD_UNOPTIMISED)
     message(WARNING "SYNOD_UNOPTIMISED names ${target}, which is no target of this build.")
   endif()
 endforeach()
+synod_print_choice()

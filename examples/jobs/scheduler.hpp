@@ -101,7 +101,7 @@ class Scheduler {
   }
 
   Job put(const synod::ApplyContext& context, Stage stage, const Job& job) {
-    context.notify(topic_of(stage));
+    stage == Stage::kQueue ? context.notify_one(topic_of(stage)) : context.notify(topic_of(stage));
     return (stage == Stage::kQueue ? queue_ : outbox_)[job.id] = job;
   }
   [[nodiscard]] const Jobs& at(Stage stage) const {

@@ -47,6 +47,7 @@ class ComponentCluster : public ScriptedCluster {
     // A node asks for its state first.
     options.state = [this] {
       auto state = std::make_unique<StateAdapter<S>>(std::make_unique<S>());
+      if (offers_members) state->offer_members();
       newest_state_ = state.get();
       return state;
     };
@@ -133,6 +134,7 @@ class ComponentCluster : public ScriptedCluster {
   [[nodiscard]] Timestamp true_now() const { return world.scheduler.now(); }
 
   std::function<void(DecorationList&)> adjust;  // For the nodes that start from now on.
+  bool offers_members = false;                  // Likewise, as serve() does.
 
  private:
   // Leads to one life of a node.

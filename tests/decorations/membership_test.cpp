@@ -509,5 +509,28 @@ TEST(Membership, AStormOfChangesEndsInTheRosterOfTheState) {
   EXPECT_GT(done, 100u);
 }
 
+TEST(Membership, AStateWithoutOneChangesItsMembersOnceNoOlderReleaseCanRun) {
+  ComponentCluster<CountingBase> cluster(3, 1);
+  cluster.offers_members = true;
+  cluster.world.program = [](NodeId, VersionRange own) {
+    return VersionRange{own.oldest, {kImpliedMembersFormat - 1, 0}};
+  };
+  cluster.begin();
+  const auto add = [&cluster] {
+    return cluster.wait(cluster.call<absl::Status>(1, &MemberControl::change, adding(4)));
+  };
+  EXPECT_THAT(message_of(add()), HasSubstr("update all members first"));
+
+  cluster.world.program = nullptr;
+  for (const std::uint64_t id : {1, 2, 3}) {
+    cluster.node(id).kill();
+    cluster.node(id).start();
+    cluster.run(10s);
+  }
+  cluster.start_spare(4);
+  EXPECT_EQ(add(), absl::OkStatus());
+  EXPECT_TRUE(cluster.count_at(4));
+}
+
 }  // namespace
 }  // namespace synod::simulation

@@ -184,6 +184,29 @@ TEST_F(LeaderWorkTest, AFailedRunIsReportedAndRepeatedButAFinishedOneIsNot) {
   EXPECT_EQ(diary_.begun.size(), 3u);
 }
 
+asio::awaitable<absl::Status> fail_at_the_first_node(WorkDiary* diary, Node<Account>& node,
+                                                     LeaderTerm term) {
+  const std::uint64_t id = node.view().id.value();
+  diary->begun.add({id, term, 0});
+  co_return id == diary->begun.at(0).node ? absl::UnavailableError("no post") : absl::OkStatus();
+}
+
+TEST_F(LeaderWorkTest, ALeaderWhoseWorkKeepsFailingShowsThatAndHandsOver) {
+  work_ = std::bind_front(fail_at_the_first_node, &diary_);
+  found(3);
+  const std::uint64_t first = diary_.begun.at(0).node;
+  const auto failure_at = [this](std::uint64_t id) {
+    return cluster_->node(id).async_status(asio::use_future).get().work_failure;
+  };
+  (void)warnings_.first_with("no post");
+  EXPECT_THAT(failure_at(first), HasSubstr("in a row: it returned \"UNAVAILABLE: no post\""));
+  (void)warnings_.first_with("because its work at the leader keeps failing");
+  std::size_t run = 0;
+  while (diary_.begun.at(run).node == first) ++run;
+  EXPECT_GE(run, 3u);
+  EXPECT_EQ(failure_at(diary_.begun.at(run).node), "");
+}
+
 asio::awaitable<void> deposit_and_stop(Node<Account>& node, LeaderTerm /*term*/) {
   const Deposit deposit{7};
   const absl::StatusOr<std::int64_t> total =

@@ -17,6 +17,7 @@
 
 #include <synod/client.hpp>
 #include <synod/communicator.hpp>
+#include <synod/roster.hpp>
 #include <synod/storage.hpp>
 
 #include "docs/my_state.hpp"
@@ -320,6 +321,21 @@ TEST_F(ServeTest, FailsIfAnErrorStopsTheNode) {
   };
   EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerFailed);
   EXPECT_THAT(log, Contains(HasSubstr("a bad disk")));
+}
+
+class WithUnlistedMembers : public MyState {
+  Membership members_;
+};
+
+TEST_F(ServeTest, CannotStartIfTheStateOmitsAComponent) {
+  EXPECT_EQ(serve<WithUnlistedMembers>(std::move(options)), kServerCannotStart);
+  EXPECT_THAT(log, Contains(HasSubstr("components() does not list it")));
+}
+
+TEST_F(ServeTest, KeepsTheMembersFixedForAFoundingByAQuorum) {
+  options.node.found_by_quorum = true;
+  shut_down_when([](const Event& event) { return std::holds_alternative<Started>(event); });
+  EXPECT_EQ(serve<MyState>(std::move(options), hooks), kServerStopped);
 }
 
 TEST_F(ServeTest, NeedsADirectory) {

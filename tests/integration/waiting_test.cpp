@@ -235,5 +235,102 @@ TEST_F(WaitingQueries, AClientForWhichThePortHasNoRoomAsksAgain) {
   EXPECT_EQ(first.get().value(), 1);
 }
 
+// A worker waits for a job, and then tries to claim it.
+struct Shelf {
+  enum class Entry : std::uint8_t { kPut, kClaim };
+  using Outcome = bool;
+  using Query = bool;  // False: this worker can use no job.
+
+  bool apply(const ApplyContext& context, Entry entry) {
+    if (entry == Entry::kPut) context.notify_one("job");
+    if (entry == Entry::kClaim && jobs == 0) return false;
+    jobs += entry == Entry::kPut ? 1 : -1;
+    return true;
+  }
+  [[nodiscard]] std::optional<QueryTopic> waits_for(bool can_work) const {
+    if (can_work && jobs > 0) return std::nullopt;
+    return "job";
+  }
+  [[nodiscard]] int answer(bool /*can_work*/) const { return jobs; }
+  void serialize(auto& archive) { archive(jobs); }
+
+  int jobs = 0;
+};
+
+// One thread runs the nodes and the workers, so a slow machine delays both alike.
+class WakingOne : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    const std::vector<Member> members = members_on_free_ports(3);
+    for (const Member& member : members) {
+      NodeOptions options = options_of(member.id, members);
+      options.log = [](const LogRecord& /*record*/) {};
+      options.tuning.append_timeout = kLong;
+      auto& node = *nodes_.emplace_back(
+          std::make_unique<Node<Shelf>>(io_, std::move(options), tcp(member.address), memory()));
+      decorate_recommended(node);
+      node.async_start([](const absl::Status& status) { EXPECT_EQ(status, absl::OkStatus()); });
+    }
+    settle();
+  }
+  void TearDown() override {
+    for (const auto& node : nodes_) node->async_shut_down([](const absl::Status&) {});
+    io_.run();
+  }
+
+  void run_until(const std::function<bool()>& holds) {
+    while (!holds()) ASSERT_GT(io_.run_one(), 0u);
+  }
+  // Afterwards each node has applied all entries, and has checked the queries that it was given.
+  void settle() {
+    for (const auto& node : nodes_) {
+      bool has_ended = false;
+      node->async_append(Shelf::Entry::kClaim, [&](const auto& /*outcome*/) { has_ended = true; });
+      run_until([&] { return has_ended; });
+    }
+  }
+  void work_at(std::size_t place) {
+    nodes_[place]->async_ask(true, kStale, [this, place](const absl::StatusOr<int>& jobs) {
+      if (!jobs.ok()) return;
+      ++claims_;
+      nodes_[place]->async_append(Shelf::Entry::kClaim, [this, place](absl::StatusOr<bool> got) {
+        done_ += got.value_or(false) ? 1 : 0;
+        work_at(place);
+      });
+    });
+  }
+  void put_and_wait() {
+    nodes_[0]->async_append(Shelf::Entry::kPut, [](const auto& /*outcome*/) {});
+    run_until([this, before = done_] { return done_ > before; });
+  }
+
+  asio::io_context io_{1};
+  std::vector<std::unique_ptr<Node<Shelf>>> nodes_;
+  int claims_ = 0;
+  int done_ = 0;
+};
+
+TEST_F(WakingOne, AJobCostsAFewClaimsHoweverManyWorkersAreIdle) {
+  for (std::size_t worker = 0; worker < 1000; ++worker) work_at(worker % 3);
+  settle();
+  constexpr int kJobs = 20;
+  for (int job = 0; job < kJobs; ++job) put_and_wait();
+  // At each node, one worker is woken, and one may come back just in time to see the job.
+  EXPECT_LE(claims_, kJobs * 2 * 3);
+}
+
+TEST_F(WakingOne, AJobReachesAWorkerBehindThoseWhoCannotOrWillNotTakeIt) {
+  asio::cancellation_signal leaves;
+  const auto does_nothing = [](const absl::StatusOr<int>& /*jobs*/) {};
+  nodes_[2]->async_ask(true, kStale, asio::bind_cancellation_slot(leaves.slot(), does_nothing));
+  for (int idler = 0; idler < 20; ++idler)
+    nodes_[2]->async_ask(idler % 2 == 0, kStale, does_nothing);
+  work_at(2);
+  settle();
+  leaves.emit(asio::cancellation_type::terminal);
+  put_and_wait();
+  EXPECT_EQ(claims_, 1);
+}
+
 }  // namespace
 }  // namespace synod::test::waiting

@@ -25,7 +25,7 @@ IGNORED = {
         "SYNOD_WERROR=of counts as ON. Give ON or OFF."],
     "SYNOD_TLS= SYNOD_DECORATIONS= SYNOD_SQLITE=auto CMAKE_BUILD_TYPE=Relase STORE_TESTS=ON SYNOD_EXAMPLES=ON": [
         "SYNOD_TLS is empty, which counts as OFF. Give AUTO, ON or OFF.",
-        "SYNOD_DECORATIONS is empty, which counts as none. Give all, none, or a list of names.",
+        "SYNOD_DECORATIONS is empty, which counts as none. Give all, recommended, none, or a list of names.",
         "STORE_TESTS has no effect in Synod's build. SYNOD_TESTS builds the store's tests.",
         "CMAKE_BUILD_TYPE=Relase has no flags, so the build is not optimised. "
         "Give Release, RelWithDebInfo, Debug, MinSizeRel or None."],
@@ -46,6 +46,7 @@ class Options(unittest.TestCase):
                    "-DSYNOD_EXAMPLES=OFF", *words]
         done = subprocess.run([*command, *(f"-D{each}" for each in options.split())], capture_output=True, text=True)
         self.assertEqual(done.returncode, 0, done.stderr)
+        self.printed = done.stdout
         warnings = re.findall(r"(?m)^CMake Warning.*\n((?:  .*\n)+)", done.stderr)
         return [" ".join(each.split()) for each in warnings], (build / "build.ninja").read_text()
 
@@ -59,6 +60,11 @@ class Options(unittest.TestCase):
         self.assertEqual((warnings, " -O3" in rules), ([], True))
         self.assertEqual([f"libsynod_{name}.a" in rules for name in ("delegation", "leases", "window", "groups")],
                          [True, True, False, False])
+
+    def test_the_recommended_decorations_can_be_named_and_the_choice_is_printed(self):
+        self.assertEqual(self.configure("SYNOD_DECORATIONS=recommended,autofill SYNOD_WINDOW=OFF SYNOD_TLS=OFF")[0], [])
+        self.assertRegex(self.printed, r"decorations: autofill, catch_up, .* \(left out: master_leases, snapshots, window\)")
+        self.assertRegex(self.printed, r"optional parts: .*groups.* \(left out: .*tls")
 
     def test_the_optimisation_that_a_user_chooses_stays(self):
         for options in ("CMAKE_BUILD_TYPE=Debug", "CMAKE_CXX_FLAGS=-O0"):

@@ -288,5 +288,36 @@ TEST(CheckOnDisk, FindsATableThatTheSnapshotOmits) {
   EXPECT_GT(whole.compared.snapshots, 0u);
 }
 
+// A query waits for the fifth receipt.
+template <bool kNotifies>
+struct WatchedBank : Bank {
+  using Query = std::int64_t;
+
+  WatchedBank() : Bank(Bug::kNone) {}
+  Outcome apply(const ApplyContext& context, const Transfer& transfer, Sqlite& db) {
+    if (kNotifies) context.notify("receipt");
+    return Bank::apply(context, transfer, db);
+  }
+  std::optional<QueryTopic> waits_for(const Query& query, Sqlite::View& view) const {
+    return answer(query, view) >= 5 ? std::nullopt : std::optional<QueryTopic>("receipt");
+  }
+  std::int64_t answer(const Query& /*query*/, Sqlite::View& view) const {
+    return number_in(view, "SELECT count(*) FROM receipts");
+  }
+};
+
+TEST(CheckOnDisk, AStateThatForgetsToNotifyIsFound) {
+  const auto checked = []<class S>(std::type_identity<S>) {
+    return check<S>({.seeds = 1,
+                     .appends = 20,
+                     .faults = {},
+                     .entries = any_transfer,
+                     .database = bank(Bug::kNone).database});
+  };
+  EXPECT_THAT(found_by(checked(std::type_identity<WatchedBank<false>>())), HasSubstr("S6"));
+  const CheckResult right = checked(std::type_identity<WatchedBank<true>>());
+  EXPECT_TRUE(right) << right;
+}
+
 }  // namespace
 }  // namespace synod::simulation::check_on_disk_test

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <tuple>
+#include <vector>
 
 #include <synod/bytes.hpp>
 #include <synod/cluster.hpp>
@@ -35,10 +36,17 @@ struct Countdown {
   SYNOD_PRINTED(timeout, used, silent);
 };
 
+class Component;
+// Not for applications. It is null unless a ComponentCensus of this thread collects here.
+inline constinit thread_local std::vector<const Component*>* t_component_census = nullptr;
+
 // Must be deterministic, like the state that holds it. A derived class has a constant `kTag`, which
 // tag() returns. Synod's own components use tags below 256.
 class Component {
  public:
+  Component() {
+    if (t_component_census != nullptr) t_component_census->push_back(this);
+  }
   virtual ~Component() = default;
 
   [[nodiscard]] virtual ComponentTag tag() const = 0;

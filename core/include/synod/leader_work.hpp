@@ -45,7 +45,9 @@ concept LeaderWorkFor = std::is_same_v<LeaderWorkResult<Work, S>, asio::awaitabl
 //
 // If the work returns nothing or Ok, it is done until the next term. If it throws or returns an
 // error, the node warns, and runs it again in the same term. The pause before that doubles from a
-// quarter of a second to half a minute.
+// quarter of a second to half a minute. NodeStatus::work_failure shows the error. After three
+// failures in a row that span five seconds, the node hands the lead to the next member. It then
+// does not do so again for a minute, and that pause doubles up to 16 minutes.
 //
 // Call this before the start, once for each work: in ServeHooks::before_start, or for a group in
 // the function that makes its node. The node keeps `work`, so a lambda may use its captures. The

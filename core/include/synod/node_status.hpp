@@ -129,8 +129,11 @@ struct NodeStatus : ReplicaStatus {
   std::string stopped;  // The reason, if an error stopped the node.
   BackupStatus backups;
   std::optional<Stall> stall = {};  // What the watchdog reports.
+  // How the work at the leader last failed. It is empty unless this node leads, and again once the
+  // work has finished, or has run for five minutes.
+  std::string work_failure = {};
   SYNOD_PRINTED_AFTER(ReplicaStatus, time, cluster_name, state_digest, storage_bytes, disk, peers,
-                      stats, network, activity, running, stopped, backups, stall);
+                      stats, network, activity, running, stopped, backups, stall, work_failure);
 };
 
 }  // namespace synod

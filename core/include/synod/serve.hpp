@@ -27,6 +27,7 @@
 #include <synod/admin_port.hpp>
 #include <synod/client_port.hpp>
 #include <synod/decorations/recommended.hpp>
+#include <synod/detail/service/node_handles.hpp>
 #include <synod/log.hpp>
 #include <synod/node.hpp>
 
@@ -137,6 +138,9 @@ class ServerLife {
   ServerLife(asio::io_context& io, ServeOptions& options);
   ~ServerLife();
 
+  // Whether an operator can change the members, even if the state holds no synod::Membership.
+  [[nodiscard]] static bool changes_members(const ServeOptions& options);
+
   // False, after a line in the log: the process lacks the descriptors or the thread that every
   // server needs. Make nothing on the context then, and return kServerCannotStart.
   [[nodiscard]] bool prepare();
@@ -152,8 +156,9 @@ class ServerLife {
   std::unique_ptr<Implementation> implementation_;
 };
 
-// Runs the server on this thread, and returns the exit status. SIGINT or SIGTERM stops it, and a
-// second one ends the process at once. So does a shutdown that takes more than
+// Runs the server on this thread, and returns the exit status. SIGINT or SIGTERM stops it: each
+// ClientPort refuses new appends, and gets up to two seconds to answer those that are under way. A
+// second signal ends the process at once. So does a shutdown that takes more than
 // ServeOptions::shutdown_max, with kServerFailed, also if the node's thread is stuck. SIGHUP runs
 // ServeOptions::reload, and SIGPIPE is ignored. `for_state` goes to the node's constructor: a
 // database, synod::arguments(…), or both.
@@ -162,8 +167,10 @@ template <class S, class... ForState>
   asio::io_context io(1);
   ServerLife life(io, options);
   if (!life.prepare()) return kServerCannotStart;
+  const bool changes_members = ServerLife::changes_members(options);
   Node<S> node(io, std::move(options.node), std::move(options.communicator),
                std::move(options.storage), std::move(for_state)...);
+  if (changes_members) NodeHandles::adapter_of(node)->offer_members();
   decorate_with(node, std::move(options.decorations));
   node.on_event([&life](const Event& event) { life.log(event); });
   ClientPort clients(node, options.client_port);

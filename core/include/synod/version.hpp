@@ -28,6 +28,9 @@ inline constexpr std::uint8_t kSkipFormat = 9;
 inline constexpr std::uint8_t kOutsideMarkFormat = 11;
 // From this format on, an entry can name its caller, and a session its user.
 inline constexpr std::uint8_t kEnvelopeFormat = 11;
+// From this format on, every node can apply a change of the members, also if its state holds no
+// synod::Membership.
+inline constexpr std::uint8_t kImpliedMembersFormat = 11;
 
 using StateVersion = std::uint16_t;
 

@@ -245,7 +245,7 @@ void Machine::set_committed(std::optional<RoundNum> round) {
   readers_.set_committed(round);
   exports_.set_committed(round);
   const bool is_replaced = !std::exchange(has_commit_, round.has_value()) && round.has_value();
-  if (is_replaced && listener_ != nullptr) listener_->on_notified(QueryTopic::all());
+  if (is_replaced && listener_ != nullptr) listener_->on_notified({QueryTopic::all()});
 }
 
 void Machine::show_fields() {
@@ -268,7 +268,7 @@ const Answers& Machine::take_answers(RoundNum round) {
   answers_.pop_front();
   if (sums_ != nullptr && !last_->result.ejected) sums_->add(round, last_->hash);
   if (listener_ == nullptr) return *last_;
-  for (const QueryTopic topic : last_->topics) listener_->on_notified(topic);
+  for (const TopicNotice notice : last_->topics) listener_->on_notified(notice);
   return *last_;
 }
 

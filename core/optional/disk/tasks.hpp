@@ -11,8 +11,8 @@
 #include <absl/functional/function_ref.h>
 
 #include <synod/database.hpp>
+#include <synod/detail/service/apply_link.hpp>
 #include <synod/detail/state_store.hpp>
-#include <synod/query_topic.hpp>
 
 namespace synod::disk {
 
@@ -95,8 +95,8 @@ struct Answers {
   std::shared_ptr<const Cluster> cluster = {};
   std::uint64_t concurrency = 0;
   std::optional<std::uint64_t> digest = {};
-  std::vector<QueryTopic> topics = {};  // Those that the state has notified.
-  std::uint64_t hash = 0;               // Of the outcome, and of what was written.
+  std::vector<TopicNotice> topics = {};  // Those that the state has notified.
+  std::uint64_t hash = 0;                // Of the outcome, and of what was written.
 };
 
 struct Reached {

@@ -20,12 +20,12 @@ class NotifiedTopics final : public TopicListener {
   NotifiedTopics(const NotifiedTopics&) = delete;
   NotifiedTopics& operator=(const NotifiedTopics&) = delete;
 
-  void on_notified(QueryTopic topic) override { topics_.push_back(topic); }
-  [[nodiscard]] std::vector<QueryTopic> take() { return std::move(topics_); }
+  void on_notified(TopicNotice notice) override { topics_.push_back(notice); }
+  [[nodiscard]] std::vector<TopicNotice> take() { return std::move(topics_); }
 
  private:
   StateMachine& state_;
-  std::vector<QueryTopic> topics_;
+  std::vector<TopicNotice> topics_;
 };
 
 }  // namespace

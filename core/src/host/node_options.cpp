@@ -113,6 +113,7 @@ std::string refusal_of(const NodeOptions& options, const Communicator& communica
     return "the certificate names " + describe(tls->name) + ", but this is " + describe(own) +
            ": give the node its own certificate";
   }
+  if (!state.fault().empty()) return std::string(state.fault());
   if (options.found_by_quorum && state.may_change_members()) {
     return "NodeOptions::found_by_quorum needs fixed members, but this state can change them: "
            "leave the option off, found the cluster with the nodes that run, and add the others "

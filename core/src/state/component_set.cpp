@@ -5,6 +5,7 @@
 
 #include <synod/detail/service/apply_link.hpp>
 #include <synod/fields.hpp>
+#include <synod/roster.hpp>
 
 namespace synod {
 namespace {
@@ -108,5 +109,13 @@ bool ComponentSet::may_be_listed_in(ByteReader in) const {
   const auto is_known = [this](const SavedComponent& saved) { return find(saved.tag) != nullptr; };
   return in.ok() && !listed.empty() && std::ranges::all_of(listed, is_known);
 }
+
+ComponentSet ImpliedMembership::added_to(ComponentSet own) const {
+  if (!own.may_change_members() && own.find(kMembershipTag) == nullptr)
+    own.components_.push_back(component_.get());
+  return own;
+}
+
+void ImpliedMembership::clear() { component_ = Membership::implied(); }
 
 }  // namespace synod

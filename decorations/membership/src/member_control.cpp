@@ -69,6 +69,11 @@ void MemberControl::record(MemberChange change, int attempt, Done done) {
       change.applied_to(before, attempt > 0, context_->shares_addresses());
   if (!after.ok()) return done(after.status());
   if (*after == before) return await(std::move(change), std::move(done));
+  if (state->is_implied() && context_->replica().version.format < kImpliedMembersFormat) {
+    return done(absl::FailedPreconditionError(
+        "a node of an earlier release could not apply this change: update all members first, and "
+        "let them all run"));
+  }
   if (attempt == kAttemptsMax) {
     return done(absl::AbortedError("other changes of members came first: try again"));
   }
@@ -78,7 +83,7 @@ void MemberControl::record(MemberChange change, int attempt, Done done) {
   if (absl::Status safe = check(before, *after, change.is_forced()); !safe.ok()) {
     return done(std::move(safe));
   }
-  const membership::Versioned entry{state->version() + 1, draw_id(*context_), *std::move(after)};
+  const Membership::Versioned entry{state->version() + 1, draw_id(*context_), *std::move(after)};
   AppendRequest request = append_to<Membership>(entry);
   request.done = [this, change = std::move(change), attempt, version = entry.version,
                   author = entry.author, done = std::move(done)](const auto& result) mutable {
@@ -198,7 +203,7 @@ void MemberControl::promote(const Membership& state) {
     if (!refusal(next.cluster, Limits().members_max).empty()) continue;
     if (!readiness_->why_not_ready(next.cluster).empty()) continue;
     AppendRequest request =
-        append_to<Membership>(membership::Versioned{state.version() + 1, 0, std::move(next)});
+        append_to<Membership>(Membership::Versioned{state.version() + 1, 0, std::move(next)});
     request.importance = Importance::kMaintainLeadership;
     request.retry = do_not_retry();
     request.done = [this](const auto&) { is_promoting_ = false; };

@@ -33,7 +33,8 @@ synod::ServeOptions default_options() {
   // README.md says why this delay is enough here.
   return {.node = {.founding_delay = std::chrono::milliseconds(100),
                    .found = synod::Found::kAutomatically},
-          .decorations = synod::choose_decorations({.with = "snapshots"}).value()};
+          .decorations =
+              synod::choose_decorations({.with = "snapshots", .without = "membership"}).value()};
 }
 
 void fill_defaults(ServerArguments& arguments, std::uint64_t peer_port) {

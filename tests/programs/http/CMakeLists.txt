@@ -15,3 +15,4 @@ synod_add_integration_tests(http_test CASES Routes Waiting Refusals Users Keys E
 synod_add_integration_tests(callers_test CASES Callers Tenants Operators ENVIRONMENT ${programs})
 synod_add_integration_tests(both_kinds_test CASES BothKinds ENVIRONMENT ${programs})
 synod_add_integration_tests(client_format_test CASES FromThePage ENVIRONMENT ${programs})
+synod_add_integration_tests(life_test CASES PlannedStop Members ENVIRONMENT ${programs})

@@ -1,4 +1,8 @@
+#include <any>
+
 #include <gtest/gtest.h>
+
+#include <synod/roster.hpp>
 
 #include "unit/state/ledger.hpp"
 
@@ -127,6 +131,82 @@ TEST(Local, ApplyGetsItAndItSurvivesASnapshot) {
 static_assert(State<CachingSum> && check_state<CachingSum>());
 static_assert(State<Ledger> && State<Sum>);
 static_assert(HasComponents<Ledger> && !HasComponents<Sum>);
+
+struct SumWithMembers : Sum {
+  auto components() { return std::tie(members); }
+  Membership members;
+};
+struct SumWithOwnRules : Sum {
+  [[nodiscard]] std::shared_ptr<const Cluster> cluster() const { return nullptr; }
+};
+
+Entry change_of_members() {
+  Entry entry = component_entry(kMembershipTag, "");
+  Membership::Versioned change{1, 7, {}};
+  change.roster.cluster.members.push_back({.id = NodeId(4), .address = "four"});
+  entry.payload = to_payload(change);
+  return entry;
+}
+
+TEST(ImpliedMembers, TheyGiveTheSameBytesAsAComponentOfTheState) {
+  StateAdapter<Sum> without(std::make_unique<Sum>());
+  StateAdapter<SumWithMembers> with(std::make_unique<SumWithMembers>());
+  without.offer_members();
+  EXPECT_EQ(saved_by(without), saved_by(with));
+  EXPECT_TRUE(without.has_fixed_window());
+  ASSERT_FALSE(without.apply(RoundNum(1), change_of_members()).ejected);
+  ASSERT_FALSE(with.apply(RoundNum(1), change_of_members()).ejected);
+  EXPECT_EQ(saved_by(without), saved_by(with));
+  EXPECT_FALSE(without.has_fixed_window());
+  ASSERT_TRUE(with.load(saved_by(without)));
+  EXPECT_EQ(with.state()->members.version(), 1u);
+}
+
+TEST(ImpliedMembers, ANodeThatDoesNotOfferThemStillFollowsThem) {
+  StateAdapter<Sum> server(std::make_unique<Sum>());
+  StateAdapter<Sum> embedded(std::make_unique<Sum>());
+  const Bytes initial = saved_by(server);
+  EXPECT_EQ(embedded.component(kMembershipTag), nullptr);
+  EXPECT_FALSE(embedded.may_change_members());
+  ASSERT_FALSE(server.apply(RoundNum(1), change_of_members()).ejected);
+  ASSERT_TRUE(embedded.load(saved_by(server)));
+  ASSERT_NE(embedded.cluster(), nullptr);
+  EXPECT_NE(embedded.cluster()->find(NodeId(4)), nullptr);
+  EXPECT_TRUE(embedded.may_change_members());
+  ASSERT_TRUE(embedded.load(initial));
+  EXPECT_EQ(embedded.cluster(), nullptr);
+}
+
+TEST(ImpliedMembers, AStateWithRulesOfItsOwnHasNone) {
+  StateAdapter<SumWithOwnRules> adapter(std::make_unique<SumWithOwnRules>());
+  adapter.offer_members();
+  EXPECT_EQ(adapter.component(kMembershipTag), nullptr);
+}
+
+struct OmitsTheSecond {
+  auto components() { return std::tie(first); }
+  std::optional<std::string> text;
+  ByteCount<3> first;
+  std::vector<int> numbers;
+  ByteCount<9> second;
+};
+struct TakesAnything {
+  int number = 0;
+  std::any anything;
+};
+static_assert(!component_census::lists_all<OmitsTheSecond>());
+static_assert(component_census::lists_all<TakesAnything>());
+static_assert(component_census::lists_all<CountingSum>());
+
+class HidesAComponent : public CountingSum {
+  ByteCount<4> third_;
+};
+
+TEST(Components, OneThatTheCompilerCannotSeeOmittedIsAFaultFromTheStart) {
+  EXPECT_EQ(StateAdapter<HidesAComponent>(arguments().maker<HidesAComponent>()).fault(),
+            "a member of the state is a synod::Component, but components() does not list it");
+  EXPECT_EQ(StateAdapter<CountingSum>(arguments().maker<CountingSum>()).fault(), "");
+}
 
 }  // namespace
 }  // namespace synod::test

@@ -54,12 +54,38 @@ class ComponentSet {
   [[nodiscard]] bool may_be_listed_in(ByteReader in) const;
 
  private:
+  friend class ImpliedMembership;
+
   template <class... Cs>
   static consteval int count_of(ComponentTag tag) {
     return (int{Cs::kTag == tag} + ... + 0);
   }
 
   std::vector<Component*> components_;
+};
+
+// The synod::Membership of a state that does not decide on its members itself (ADR 108). Every node
+// applies, saves and loads it. Decorations see it only once it is offered, or has been used.
+class ImpliedMembership {
+ public:
+  ImpliedMembership() { clear(); }
+
+  void offer() { is_offered_ = true; }
+  // Adds it to the components of a state, unless one of them takes its place.
+  [[nodiscard]] ComponentSet added_to(ComponentSet own) const;
+  // Invalidates the results of added_to().
+  void clear();
+
+  [[nodiscard]] bool is_used() const { return component_->cluster() != nullptr; }
+  [[nodiscard]] bool is_shown() const { return is_offered_ || is_used(); }
+  // Null for this component while it is not shown.
+  [[nodiscard]] const Component* if_shown(const Component* found) const {
+    return found != component_.get() || is_shown() ? found : nullptr;
+  }
+
+ private:
+  std::unique_ptr<Component> component_;
+  bool is_offered_ = false;
 };
 
 }  // namespace synod

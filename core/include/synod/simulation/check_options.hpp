@@ -58,8 +58,9 @@ struct CheckOptions {
   // Counts the seeds on standard error, unless there is a trace: in a terminal on one line, and
   // otherwise with a line for each tenth of them.
   bool shows_progress = true;
-  // Query(Prng&), for a state in memory. Before an upgrade, the check asks after every round, and
-  // fails if a node would refuse the answer because snapshot_version() changes its bytes.
+  // Query(Prng&). The check lets these queries wait, and fails if the state gets ready for one
+  // without notifying its topic. Null: it uses the default query for that. For a state in memory,
+  // it also fails if a node would refuse an answer because snapshot_version() changes its bytes.
   typename QuerySourceOf<S>::Type queries = nullptr;
 };
 

@@ -76,6 +76,8 @@ void add_mistakes(std::string& line, const NodeStatus& status) {
     add_pair(line, "diverged_round", to_string(status.divergence->round));
     add_pair(line, "divergence", quoted_value(status.divergence->detail));
   }
+  if (!status.work_failure.empty())
+    add_pair(line, "work_failure", quoted_value(status.work_failure));
   if (status.pledged != RoundNum(0)) add_pair(line, "skipping_round", to_string(status.pledged));
   if (status.void_rounds.empty()) return;
   add_pair(line, "skipped_rounds", status.void_rounds.size());

@@ -52,6 +52,7 @@ class DiskRehearsal final : public StateObserver {
     void on_round(const DiskReading& reading, const std::string& name) override {
       owner_.follow_rules(reading, name);
     }
+    TopicListener* topic_listener() override { return owner_.check_.listener.get(); }
     void on_commit_compared(bool is_restored) override {
       ++owner_.counts_.states;
       if (is_restored) ++owner_.counts_.snapshots;
@@ -67,6 +68,8 @@ class DiskRehearsal final : public StateObserver {
 
   void follow_rules(const DiskReading& reading, const std::string& name) {
     if (check_.read) reads_.push_back(read(reading));
+    if (const Complaint missed = check_.missed_query(reading))
+      checker().violation("S6", "after " + name + " " + *missed);
     if (!check_.invariant) return;
     Complaint complaint;
     const std::string failure =

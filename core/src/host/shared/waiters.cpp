@@ -18,6 +18,9 @@ constexpr std::size_t kBytesOfWaiter = 512;  // Beside its query.
 constexpr std::size_t kChecksInARowMax = 64;
 constexpr std::size_t kRechecksAtOnceMax = 4;
 constexpr Duration kSweepInterval = std::chrono::seconds(1);
+// The time that a caller has to act on its answer, and how often the node looks whether it is over.
+constexpr Duration kTimeToAct = std::chrono::milliseconds(200);
+constexpr Duration kReminderInterval = std::chrono::milliseconds(100);
 
 std::size_t weight_of_waiter(const WaitingQuery& query) { return query.bytes() + kBytesOfWaiter; }
 
@@ -93,8 +96,12 @@ void Waiters::wait(Id id, QueryTopic topic, bool may_have_missed) {
   Waiter& waiter = waiters_.at(id);
   if (waiter.topic.has_value()) {
     by_topic_.erase({waiter.topic->hash, id});
+    pass_batons(waiter.topic->hash, id, std::exchange(waiter.batons, 0));
   } else {
     bytes_ += weight_of_waiter(*waiter.query);
+    // The state is not ready for a newcomer, so the callers that were answered have acted.
+    if (const auto found = reminders_.find(topic.hash); found != reminders_.end())
+      found->second.batons = 1;
   }
   waiter.topic = topic;
   waiter.stage = Stage::kWaiting;
@@ -103,9 +110,11 @@ void Waiters::wait(Id id, QueryTopic topic, bool may_have_missed) {
   by_topic_.emplace(topic.hash, id);
 }
 
-void Waiters::on_notified(QueryTopic topic) {
+void Waiters::on_notified(TopicNotice notice) {
   ++notifications_;
+  const QueryTopic topic = notice.topic;
   const bool is_all = topic == QueryTopic::all();
+  if (notice.is_for_one && !is_all) return pass_batons(topic.hash, 0, 1);
   auto each = is_all ? by_topic_.begin() : by_topic_.lower_bound({topic.hash, 0});
   for (; each != by_topic_.end() && (is_all || each->first == topic.hash);
        each = by_topic_.erase(each)) {
@@ -117,6 +126,17 @@ void Waiters::on_notified(QueryTopic topic) {
 void Waiters::wake(Id id, Waiter& waiter) {
   waiter.stage = waiter.is_in_check() ? Stage::kOvertaken : Stage::kDue;
   if (waiter.stage == Stage::kDue) due_.insert(id);
+}
+
+void Waiters::pass_batons(std::uint64_t topic, Id after, std::size_t count) {
+  auto each = by_topic_.upper_bound({topic, after});
+  for (; count > 0 && each != by_topic_.end() && each->first == topic; --count) {
+    Waiter& waiter = waiters_.at(each->second);
+    ++waiter.batons;
+    wake(each->second, waiter);
+    each = by_topic_.erase(each);
+  }
+  check_soon();
 }
 
 void Waiters::check_soon() {
@@ -146,6 +166,14 @@ void Waiters::end(Id id, absl::Status status) {
     by_deadline_.erase({waiter.deadline, id});
     due_.erase(id);
   }
+  if (waiter.batons > 0) {
+    const bool may_act = status.ok() && waiter.query->has_caller();
+    if (may_act) {
+      Timestamp& due = reminders_[waiter.topic->hash].due;
+      due = std::min(due, AsioRuntime::boot_time().after(kTimeToAct));
+    }
+    pass_batons(waiter.topic->hash, id, waiter.batons - (may_act ? 1 : 0));
+  }
   waiter.query->end(std::move(status));
 }
 
@@ -153,11 +181,13 @@ void Waiters::end(Id id, absl::Status status) {
 
 // Without waiters there is no timer, so that the executor can run out of work.
 void Waiters::set_timer() {
+  if (waiters_.empty()) reminders_.clear();
   if (by_deadline_.empty()) {
     if (std::exchange(timer_at_, Timestamp::max()) != Timestamp::max()) timer_.cancel();
     return;
   }
-  const Timestamp at = std::min(by_deadline_.begin()->first, sweep_at_);
+  const Timestamp at = std::min(
+      {by_deadline_.begin()->first, sweep_at_, reminders_.empty() ? Timestamp::max() : remind_at_});
   if (at >= timer_at_) return;
   timer_at_ = at;
   timer_.expires_after(at.since(AsioRuntime::boot_time()));
@@ -174,8 +204,20 @@ void Waiters::on_timer() {
     sweep_at_ = now.after(kSweepInterval);
     sweep();
   }
+  if (now >= remind_at_) remind(now);
   timer_at_ = Timestamp::max();
   set_timer();
+}
+
+// The batons double, so that even thousands of callers who never act cost only a few seconds.
+void Waiters::remind(Timestamp now) {
+  remind_at_ = now.after(kReminderInterval);
+  std::erase_if(reminders_, [](const auto& each) { return each.second.due == Timestamp::max(); });
+  for (auto& [topic, reminder] : reminders_) {
+    if (reminder.due > now) continue;
+    pass_batons(topic, 0, reminder.batons);
+    reminder = {.batons = std::min(2 * reminder.batons, waiters_.size() + 1)};
+  }
 }
 
 // Frees the queries whose callers have gone, and repeats the checks that have found no state.

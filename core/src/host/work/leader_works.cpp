@@ -94,7 +94,10 @@ void LeaderWorks::review(Work& work, Clock::time_point now) {
   work.due = kNever;
   work.phase = term_.has_value() ? Phase::kRunning : Phase::kIdle;
   if (!term_.has_value()) return;
-  if (std::exchange(work.token, term_->token) != term_->token) work.pause = {};
+  if (std::exchange(work.token, term_->token) != term_->token) {
+    work.pause = {};
+    work.failures = {};
+  }
   work.began_at = now;
   work.launch({*term_, work.signal.slot(),
                [self = shared_from_this(), &work](const std::exception_ptr& thrown,
@@ -142,9 +145,33 @@ void LeaderWorks::on_end(Work& work, const std::exception_ptr& thrown,
   work.pause = std::clamp<Clock::duration>(2 * work.pause, kWorkPauseMin, kWorkPauseMax);
   work.phase = Phase::kPausing;
   work.due = now + work.pause;
-  outlets_.warn("the work at the leader " + failure_of_work(thrown, returned) +
-                ", and starts again in " +
+  work.failures.add(work.began_at, now);
+  work.last_failure = failure_of_work(thrown, returned);
+  outlets_.warn("the work at the leader " + work.last_failure + ", and starts again in " +
                 std::to_string(work.pause / std::chrono::milliseconds(1)) + " ms");
+  if (work.failures.is_lasting(now)) hand_over(now);
+}
+
+// The work goes on meanwhile, because the transfer may fail.
+void LeaderWorks::hand_over(Clock::time_point now) {
+  if (!brake_.allows(now)) return;
+  const NodeId successor = outlets_.hand_over();
+  if (successor == NodeId()) return;
+  brake_.note_hand_over(now);
+  outlets_.warn("this node hands the lead to node " + to_string(successor) +
+                ", because its work at the leader keeps failing");
+}
+
+std::string LeaderWorks::failure() const {
+  for (const Work& work : works_) {
+    const bool may_fail_again =
+        work.phase == Phase::kPausing ||
+        (work.phase == Phase::kRunning && Clock::now() - work.began_at < FailureStreak::kSoundRun);
+    if (is_in_term(work) && may_fail_again && work.failures.count() > 0)
+      return "failure " + std::to_string(work.failures.count()) + " in a row: it " +
+             work.last_failure;
+  }
+  return {};
 }
 
 void LeaderWorks::wake_at(Clock::time_point due) {

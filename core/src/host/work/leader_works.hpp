@@ -16,6 +16,8 @@
 #include <synod/leader.hpp>
 #include <synod/leader_term.hpp>
 
+#include "host/work/failing_work.hpp"
+
 namespace synod {
 
 // It opens a term by committing a no-op, whose round is the token. Its inputs only change its
@@ -28,6 +30,8 @@ class LeaderWorks : public std::enable_shared_from_this<LeaderWorks> {
     absl::AnyInvocable<void(AppendRequest)> append;
     absl::AnyInvocable<ClusterId()> cluster;
     absl::AnyInvocable<void(std::string)> warn;
+    // Begins a transfer of the lead, and returns to whom; 0 if no other member could lead.
+    absl::AnyInvocable<NodeId()> hand_over;
   };
 
   // It warns of a cancelled run that takes longer than `patience`, unless that is zero.
@@ -37,6 +41,8 @@ class LeaderWorks : public std::enable_shared_from_this<LeaderWorks> {
   void on(const Leader& leader);
   // Ends the term for good. Calls `done` when no run is left, in the order of the calls.
   void stop(absl::AnyInvocable<void()> done);
+  // As NodeStatus::work_failure.
+  [[nodiscard]] std::string failure() const;
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -57,6 +63,8 @@ class LeaderWorks : public std::enable_shared_from_this<LeaderWorks> {
     Clock::time_point began_at;
     Clock::time_point due = kNever;
     Clock::duration pause{};  // After its last failure.
+    FailureStreak failures;
+    std::string last_failure;
   };
 
   void review_later();
@@ -65,6 +73,7 @@ class LeaderWorks : public std::enable_shared_from_this<LeaderWorks> {
   void open_term();
   void on_no_op(const CoordNum& asked_with, const absl::StatusOr<AppendReceipt>& receipt);
   void on_end(Work& work, const std::exception_ptr& thrown, const absl::Status& returned);
+  void hand_over(Clock::time_point now);
   void wake_at(Clock::time_point due);
   [[nodiscard]] bool is_in_term(const Work& work) const {
     return term_.has_value() && term_->token == work.token;
@@ -79,6 +88,7 @@ class LeaderWorks : public std::enable_shared_from_this<LeaderWorks> {
   CoordNum coord_;                       // With which this node leads; zero if it does not.
   Clock::time_point opens_at_ = kNever;  // When it appends the no-op.
   std::optional<LeaderTerm> term_;
+  HandOverBrake brake_;
   bool is_stopped_ = false;
   std::vector<absl::AnyInvocable<void()>> stop_waiters_;
 };

@@ -47,17 +47,23 @@ class StateClock {
   bool has_entry_ = false;  // The state has applied an entry since the last step.
 };
 
+// A call of ApplyContext::notify() or notify_one().
+struct TopicNotice {
+  QueryTopic topic;
+  bool is_for_one = false;
+};
+
 // Hears which topics a state notifies. It must not call the state.
 class TopicListener {
  public:
   virtual ~TopicListener() = default;
-  virtual void on_notified(QueryTopic topic) = 0;
+  virtual void on_notified(TopicNotice notice) = 0;
 };
 
 // Each StateAdapter has one.
 struct ApplyHost {
-  void notify(QueryTopic topic) const {
-    if (listener != nullptr) listener->on_notified(topic);
+  void notify(QueryTopic topic, bool is_for_one = false) const {
+    if (listener != nullptr) listener->on_notified({topic, is_for_one});
   }
 
   StateClock clock;
@@ -76,8 +82,8 @@ class ApplyLink {
     host_->clock.start();
     return host_->clock.time();
   }
-  void notify(QueryTopic topic) const {
-    if (host_ != nullptr) host_->notify(topic);
+  void notify(QueryTopic topic, bool is_for_one = false) const {
+    if (host_ != nullptr) host_->notify(topic, is_for_one);
   }
   // The time, for a person. It does not start the clock.
   [[nodiscard]] std::string text() const {

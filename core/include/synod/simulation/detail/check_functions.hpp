@@ -231,8 +231,8 @@ template <class S>
 struct QuerySourceOf {
   using Type = std::nullptr_t;
 };
-template <AnswersBytesFromMemory S>
-  requires(!OnDisk<S>)
+template <class S>
+  requires((AnswersBytesFromMemory<S> && !OnDisk<S>) || LetsQueriesWait<S>)
 struct QuerySourceOf<S> {
   using Type = std::function<typename S::Query(Prng&)>;
 };

@@ -13,6 +13,7 @@
 #include <synod/simulation/check_options.hpp>
 #include <synod/simulation/detail/check_seeds.hpp>
 #include <synod/simulation/detail/checked_entries.hpp>
+#include <synod/simulation/detail/notify_check.hpp>
 #include <synod/state_source.hpp>
 
 namespace synod::simulation {
@@ -26,6 +27,9 @@ struct DiskCheck {
   std::function<std::string(const Payload&)> describe_outcome;
   std::function<Complaint(const DiskReading&)> invariant = nullptr;
   std::function<std::string(const DiskReading&)> read = nullptr;
+  // These two are the sides of one NotifyCheck.
+  std::shared_ptr<TopicListener> listener = nullptr;
+  std::function<Complaint(const DiskReading&)> missed_query = nullptr;
 };
 
 [[nodiscard]] std::unique_ptr<StateObserver> make_disk_rehearsal(DiskCheck check,
@@ -68,6 +72,12 @@ template <OnDisk S>
       return options.read(kStateOf(at), static_cast<View&>(at.view), at.round.value());
     };
   }
+  const auto waiting = std::make_shared<NotifyCheck<S>>(options.queries);
+  check.listener = waiting;
+  check.missed_query = [waiting](const DiskReading& at) {
+    return waiting->after_round(static_cast<const StateAdapter<S>&>(at.state),
+                                static_cast<View&>(at.view));
+  };
   return check;
 }
 

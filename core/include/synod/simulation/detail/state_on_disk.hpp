@@ -37,6 +37,8 @@ class StateOnDisk {
   [[nodiscard]] virtual std::unique_ptr<DatabaseFiles> make_files() = 0;
   // Shows each round of the copy that never crashes, in order. `name` is like "r17 (add 5)".
   virtual void on_round(const DiskReading& /*reading*/, const std::string& /*name*/) {}
+  // Hears what that copy notifies; may be null.
+  [[nodiscard]] virtual TopicListener* topic_listener() { return nullptr; }
   // Something of a node was compared with that copy. `is_restored`: from a snapshot, just now.
   virtual void on_commit_compared(bool /*is_restored*/) {}
   virtual void on_outcome_compared() {}

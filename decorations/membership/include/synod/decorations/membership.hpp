@@ -1,9 +1,10 @@
 // File: decorations/membership.hpp
 //
-// The members of the cluster as replicated state, and a call for each change of them:
+// A call for each change of the cluster's members:
 //
-//   struct Shop { synod::Membership members; auto components() { return std::tie(members); } … };
 //   co_await synod::async_add_member(node, synod::NodeId(4), "10.0.0.4:7101", asio::use_awaitable);
+//
+// Unless serve() runs the node, its state needs a synod::Membership (synod/roster.hpp).
 #pragma once
 
 #include <chrono>
@@ -23,66 +24,9 @@
 #include <synod/component.hpp>
 #include <synod/decoration.hpp>
 #include <synod/node_link.hpp>
+#include <synod/roster.hpp>
 
 namespace synod {
-
-// The leader makes this learner a voter once it has caught up, and removes `replaces` with it.
-struct Promotion {
-  NodeId node;
-  NodeId replaces;  // 0: none.
-
-  friend bool operator==(const Promotion&, const Promotion&) = default;
-  static auto fields(auto& m) { return std::tie(m.node, m.replaces); }
-  SYNOD_PRINTED(node, replaces);
-};
-
-// A promotion that is in the roster, and has not taken effect. If `node` is removed meanwhile,
-// `replaced` stays.
-struct Swap {
-  NodeId node;
-  Member replaced;
-
-  friend bool operator==(const Swap&, const Swap&) = default;
-  static auto fields(auto& m) { return std::tie(m.node, m.replaced); }
-  SYNOD_PRINTED(node, replaced);
-};
-
-// The members that the state wants. NodeStatus::cluster has those that take part.
-struct Roster {
-  Cluster cluster;
-  std::vector<Promotion> promotions = {};
-  std::vector<Swap> swaps = {};
-
-  friend bool operator==(const Roster&, const Roster&) = default;
-  static auto fields(auto& m) { return std::tie(m.cluster, m.promotions, m.swaps); }
-  SYNOD_PRINTED(cluster, promotions, swaps);
-};
-
-// The component. Until its first change, the state's cluster() or the founders are the members.
-class Membership final : public Component {
- public:
-  static constexpr ComponentTag kTag = kMembershipTag;
-  static constexpr std::string_view kName = "synod::Membership";
-
-  // Null before the first change.
-  [[nodiscard]] const Roster* roster() const { return roster_.get(); }
-  // Counts the changes.
-  [[nodiscard]] std::uint64_t version() const { return version_; }
-  // The random number in the entry that made this version; empty unless it is one of the last 64.
-  [[nodiscard]] std::optional<std::uint64_t> author_of(std::uint64_t version) const;
-
-  [[nodiscard]] ComponentTag tag() const override { return kTag; }
-  [[nodiscard]] bool apply(RoundNum round, const Payload& payload) override;
-  [[nodiscard]] Payload save() const override;
-  [[nodiscard]] bool load(const Payload& saved) override;
-  [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override;
-  [[nodiscard]] bool may_change_members() const override { return true; }
-
- private:
-  std::uint64_t version_ = 0;
-  std::shared_ptr<const Roster> roster_;
-  std::vector<std::uint64_t> authors_;  // The last one is that of version_.
-};
 
 // One or several steps, which the cluster records together or not at all:
 //
