@@ -37,7 +37,7 @@ HEADERS = {
         "host: packet_communicator state: state_voter node: transit communicator communicator_wrapper"
         " protocol_values: message wire: wire node: storage protocol_values: record snapshot node: file_system"
         " write_status protocol_values: voter state: typed_voter state_source base: silence node: decoration"
-        " protocol_values: component node: component_access cancellation host: node_link protocol_values: entry"
+        " protocol_values: component roster node: component_access cancellation host: node_link protocol_values: entry"
         " replica_view fields base: bytes checksum: checksum base: prng quad_math node: machine_judge"
         " recommended: decorations/packet_size",
     "Test your own parts":

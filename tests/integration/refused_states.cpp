@@ -7,6 +7,7 @@
 #include <asio/use_future.hpp>
 
 #include <synod/client.hpp>
+#include <synod/roster.hpp>
 #include <synod/serve.hpp>
 #include <synod/simulation/check.hpp>
 
@@ -99,6 +100,13 @@ struct WrongDigest : Sound {  // error: digest() must have the signature
 struct HalfVersioned : Sound {  // error: a state with versions needs both
   static constexpr synod::StateVersion kVersion = 1;
 };
+struct MisspeltWakeAt : Sound {  // error: a state that wants to be called at a time needs both
+  std::optional<synod::LogTime> wakeup_at() const;
+  void on_time(const ApplyContext&);
+};
+struct OmitsAComponent : Sound {  // error: must list each member that is a component
+  synod::Membership members;
+};
 
 // As a program would use it.
 template <class S, class Entry = int>
@@ -134,6 +142,8 @@ void use_all() {
   use<WithOwnId>(WithOwnId::Entry());
   use<WrongDigest>();
   use<HalfVersioned>();
+  use<MisspeltWakeAt>();
+  use<OmitsAComponent>();
   use<OpaqueEntry>(Opaque());
   simulate<NoEntry>();
   simulate<NoOutcome>();

@@ -76,7 +76,7 @@ endif()
 
 if(TARGET synod::delegation)
   synod_add_test(state_time_test LABEL simulation
-    SOURCES answer_versions_test.cpp state_time_test.cpp
+    SOURCES answer_versions_test.cpp notify_check_test.cpp state_time_test.cpp
     DEPENDS synod::simulation synod::state synod::recommended)
 endif()
 

@@ -52,13 +52,13 @@ PUBLIC = {
     "base": "bytes payload_owner check hash lifetime limits one_of prng probe probe_names recorded"
             " head_row outcomes/outcome_sums json_string log_time number_text"
             " quad_math query_topic or_silence printing release silence stall text tuning types whereabouts",
-    "protocol": "append applied_run caller cluster component entry event fields leader message origin record replica"
+    "protocol": "append applied_run caller cluster component entry event fields leader message origin record replica roster"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " database duration network_status node_link node_status request_options retry run_result runtime status storage"
             " write_status machine_judge",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "typed_page component_set entry_buffer guarded_archive guarded_types snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
+    "state": "typed_page component_census component_set entry_buffer guarded_archive guarded_types snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " apply_link outcomes/outcome_hash versioned_answer stand_in state_source state_voter protobuf_message value_format old_data/",
     "host": "asio_runtime initiation bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"

@@ -66,6 +66,7 @@
 #include <synod/caller.hpp>
 #include <synod/cluster.hpp>
 #include <synod/component.hpp>
+#include <synod/detail/component_census.hpp>
 #include <synod/detail/or_silence.hpp>
 #include <synod/detail/service/apply_link.hpp>
 #include <synod/detail/stand_in.hpp>
@@ -98,6 +99,9 @@ struct ApplyContext {
   }
   // Makes the node call waits_for() again, after this round, for the queries that wait for `topic`.
   void notify(QueryTopic topic) const { link.notify(topic); }
+  // The same for something that one caller takes, such as a job. Each node answers only its oldest
+  // query that is ready. It answers further ones step by step, as long as the state stays ready.
+  void notify_one(QueryTopic topic) const { link.notify(topic, /*is_for_one=*/true); }
 
   SYNOD_PRINTED(round, id, version, link);
 };
@@ -367,6 +371,8 @@ concept MentionsWakeAt = requires(S& state) {
   { state.wake_at() } -> std::convertible_to<std::optional<LogTime>>;
 };
 template <class S>
+concept MentionsOnTime = HasOnTime<S> || HasOnTimeWithLocal<S> || requires { &S::on_time; };
+template <class S>
 concept MentionsComponents = requires { &S::components; };
 template <class S>
 concept MentionsUpgrade = HasVersion<S> && requires { &S::upgrade; };
@@ -462,7 +468,8 @@ concept MentionsWaitsFor = requires(S& state, const typename S::Query& query) {
 
 template <class S>
 consteval bool check_time_and_waiting() {
-  static_assert(!MentionsWakeAt<S> || (HasWakeAt<S> && (HasOnTime<S> || HasOnTimeWithLocal<S>)),
+  static_assert(!(MentionsWakeAt<S> || MentionsOnTime<S>) ||
+                    (HasWakeAt<S> && (HasOnTime<S> || HasOnTimeWithLocal<S>)),
                 "synod::State: a state that wants to be called at a time needs both "
                 "`std::optional<synod::LogTime> wake_at() const` and "
                 "`void on_time(const synod::ApplyContext&)`");
@@ -556,6 +563,8 @@ consteval bool check_state() {
                 "synod::State: digest() must have the signature `std::uint64_t digest() const`");
   static_assert(!MentionsComponents<S> || HasComponents<S>,
                 "synod::State: `auto components()` must return a std::tie of components");
+  static_assert(component_census::lists_all<S>(),
+                "synod::State: `auto components()` must list each member that is a component");
   static_assert(std::default_initializable<typename LocalOf<S>::Type>,
                 "synod::State: Local needs a default constructor");
   static_assert(!MentionsOnLoaded<S> || HasOnLoaded<S>,

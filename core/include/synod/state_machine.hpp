@@ -143,8 +143,8 @@ class StateMachine {
 
   // Not for applications. For the marks of the calls of the program; called before the start.
   virtual void set_watched(WatchedNode* /*node*/) {}
-  // Return true if cluster() is always null, and no entry changes concurrency(), or causes a
-  // fault() unless its apply() fails. The node then asks once for many entries.
+  // Return true if cluster() is null, and no entry for the state changes that or concurrency(), or
+  // causes a fault() unless its apply() fails. The node then asks once for many such entries.
   [[nodiscard]] virtual bool has_fixed_window() const { return false; }
   // Not for applications. As apply() for the entries of consecutive rounds, until one fails.
   virtual RunApplied apply_run(RoundNum first, std::span<const Entry> entries) {

@@ -82,6 +82,7 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void gather();
   [[nodiscard]] std::size_t unsent_bytes() const { return unsent_; }
   [[nodiscard]] const Stream& stream() const { return *stream_; }
+  [[nodiscard]] int descriptor() const { return stream_->descriptor(); }
   // Other threads may use the output, even after the link has gone.
   [[nodiscard]] const std::shared_ptr<LinkOutput>& output() const { return output_; }
   // Closes the socket and forgets the owner.

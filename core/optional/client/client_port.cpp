@@ -23,6 +23,7 @@
 #include "client/client_gate.hpp"
 #include "client/client_link.hpp"
 #include "client/client_router.hpp"
+#include "client/owed_answers.hpp"
 #include "client/port_directory.hpp"
 #include "client/port_protocol.hpp"
 #include "client/query_announcer.hpp"
@@ -92,6 +93,8 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   // `protocol` is null for Synod's own.
   void serve(PortProtocol* protocol, Socket socket);
   void serve_later(asio::ip::tcp::socket socket);
+  // As in NodeCore::add_port().
+  [[nodiscard]] bool finish();
   void close();
   [[nodiscard]] const Strand& strand() const { return strand_; }
 
@@ -147,7 +150,8 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
       return announcer->observe(request.number, part);
     }
     [[nodiscard]] bool is_full() const {
-      return busy >= port->options_.requests_max ||
+      // A refusal would make a client leave before it has its earlier answers.
+      return (port->finishes_ && owed.are_under_way()) || busy >= port->options_.requests_max ||
              busy_bytes > port->options_.busy_bytes_max / 2 ||
              link->unsent_bytes() > (port->unsent_.is_full() ? 0 : kUnsentBytesMax);
     }
@@ -158,6 +162,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     CallerPtr caller = anonymous_client();  // It has no name without TLS.
     std::size_t busy = 0;                   // Requests without an answer.
     std::size_t busy_bytes = 0;
+    OwedAnswers owed;
     Shares request_shares{port->options_.requests_max};  // Only a port with a router uses these.
     Shares byte_shares{port->options_.busy_bytes_max / 2};
     std::size_t unsent_bytes = 0;  // As last counted in the port's sum.
@@ -196,6 +201,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   WaitingRoom waiting_room_{options_.busy_bytes_max};
   UnsentAnswers unsent_{options_.unsent_bytes_max};
   RowAllowance rows_;
+  bool finishes_ = false;             // It takes no more appends.
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
 };
@@ -205,6 +211,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
 auto ClientPort::Implementation::Connection::begin(const Request& request, std::size_t bytes) {
   busy_bytes += bytes;
   port->busy_bytes_ += bytes;
+  if (std::holds_alternative<AppendMessage>(request.what)) owed.on_append();
   // The client, or the port, may be gone when the answer comes.
   return [weak = weak_from_this(), weak_port = port->weak_from_this(), bytes,
           is_append = std::holds_alternative<AppendMessage>(request.what), number = request.number](
@@ -215,6 +222,7 @@ auto ClientPort::Implementation::Connection::begin(const Request& request, std::
     const auto asked = weak.lock();
     if (asked == nullptr) return;
     asked->busy_bytes -= bytes;
+    if (is_append) asked->owed.on_answer();
     const bool is_large = result.ok() && result->size() > kSmallBytes;
     const bool has_room = open->unsent_.has_room(asked->unsent_bytes, is_append);
     asked->answer(number, is_large && !has_room ? refusal_of_answer(is_append) : std::move(result),
@@ -255,6 +263,9 @@ void ClientPort::Implementation::Connection::submit(Request request, std::size_t
   request.follow_right = port->gate_.follow_right(caller->user);
   if (absl::Status allowed = port->gate_.authorize(caller->user, request); !allowed.ok()) {
     answer(request.number, std::move(allowed));
+  } else if (port->finishes_ && std::holds_alternative<AppendMessage>(request.what)) {
+    answer(request.number,
+           to_status({.kind = AppendErrorKind::kShutDown, .fate = fate_if_refused(request)}));
   } else if (request.waits()) {
     wait(request, bytes);
   } else if (bytes > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
@@ -500,6 +511,16 @@ void ClientPort::Implementation::drop(Connection& connection) {
   connections_.erase(connection.place);
 }
 
+bool ClientPort::Implementation::finish() {
+  finishes_ = true;
+  bool has_finished = true;
+  for (const auto& each : connections_) {
+    if (each->is_full()) each->link->pause();
+    has_finished = each->owed.have_arrived(*each->link) && has_finished;
+  }
+  return has_finished;
+}
+
 void ClientPort::Implementation::close() {
   closed_ = true;
   own_.listener.reset();
@@ -519,6 +540,10 @@ ClientPort::ClientPort(const asio::any_io_executor& executor,
 // A port that outlived its node would keep the executor busy.
 void ClientPort::close_with(const NodeCorePtr& node) {
   implementation_->belong_to(node);
+  node->post(&NodeCore::add_port, [weak = std::weak_ptr(implementation_)] {
+    const auto port = weak.lock();
+    return port == nullptr || port->finish();
+  });
   node->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(implementation_)](const absl::Status&) {
     if (const auto port = weak.lock()) port->close();
   });

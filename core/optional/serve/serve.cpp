@@ -29,6 +29,10 @@ namespace {
 
 constexpr std::chrono::seconds kQuietWait(2);
 constexpr std::chrono::milliseconds kLastLinesWait(500);
+// A planned stop waits for the answers to the appends that are under way. No event says that a
+// client has received one, so it looks again and again.
+constexpr std::chrono::seconds kLastAnswersWait(2);
+constexpr std::chrono::milliseconds kLastAnswersLook(2);
 
 // A program that handles SIGHUP itself keeps it, unless it also wants the server to reload.
 bool takes_hangups(const ServeOptions& options) {
@@ -157,11 +161,12 @@ class ServerLife::Implementation {
  private:
   struct Waits {
     explicit Waits(asio::io_context& io)
-        : early_signals(io, SIGINT, SIGTERM), hangups(io), quiet(io) {}
+        : early_signals(io, SIGINT, SIGTERM), hangups(io), quiet(io), answers(io) {}
 
     asio::signal_set early_signals;  // Until the lifeline takes them.
     asio::signal_set hangups;
     asio::steady_timer quiet;
+    asio::steady_timer answers;
   };
 
   absl::Status acquire(bool wants_hangups) {
@@ -301,7 +306,16 @@ class ServerLife::Implementation {
     waits_->hangups.cancel();
     waits_->quiet.cancel();
     if (lifeline_ != nullptr) lifeline_->on_stopping();  // The next signal ends the process.
-    subject_.shut_down([this](const absl::Status&) { finish(); });
+    // The shutdown itself keeps at least half of its time.
+    const Duration wait = Duration(std::min(2 * kLastAnswersWait, shutdown_max_)) / 2;
+    shut_down_by(std::chrono::steady_clock::now() + (why.ok() ? wait : Duration::zero()));
+  }
+
+  void shut_down_by(std::chrono::steady_clock::time_point latest) {
+    if (std::chrono::steady_clock::now() >= latest || subject_.node->finish_ports())
+      return subject_.shut_down([this](const absl::Status&) { finish(); });
+    waits_->answers.expires_after(kLastAnswersLook);
+    wait_for(waits_->answers, [this, latest] { shut_down_by(latest); });
   }
 
   void finish() {
@@ -402,6 +416,11 @@ ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
 }
 
 ServerLife::~ServerLife() = default;
+
+bool ServerLife::changes_members(const ServeOptions& options) {
+  return !options.node.found_by_quorum &&
+         std::ranges::contains(options.decorations, "membership", &Decoration::name);
+}
 
 bool ServerLife::prepare() { return implementation_->prepare(); }
 

@@ -233,6 +233,12 @@ void HostedNode::wait_stopped_until(CancellationPtr cancellation, Done<absl::Sta
   stop_waiters_.emplace_back(std::move(cancellation), std::move(done));
 }
 
+bool HostedNode::finish_ports() {
+  bool have_finished = true;
+  for (auto& finish : ports_) have_finished = finish() && have_finished;
+  return have_finished;
+}
+
 void HostedNode::shut_down(Done<absl::Status> done) {
   if (ended_) {
     return done(absl::OkStatus());
@@ -312,9 +318,16 @@ void HostedNode::add_work(leader_work_detail::Launcher launch) {
         LeaderWorks::Outlets{
             .append = [this](AppendRequest request) { runner_->append(std::move(request)); },
             .cluster = [this] { return cluster_id(); },
-            .warn = [this](std::string text) { show(Warning{std::move(text)}); }});
+            .warn = [this](std::string text) { show(Warning{std::move(text)}); },
+            .hand_over = [this] { return hand_over_work(); }});
   }
   works_->add(std::move(launch));
+}
+
+NodeId HostedNode::hand_over_work() {
+  const NodeId next = runs() ? next_to_try_work(options_.id, runner_->peers()) : NodeId();
+  if (next != NodeId()) runner_->transfer_leadership(next);
+  return next;
 }
 
 // The work may refer to objects that the program destroys as soon as it hears of the stop.
@@ -409,6 +422,7 @@ NodeStatus HostedNode::status_without_digest() const {
   if (communicator_ != nullptr) status.network = communicator_->status();
   status.activity = record_.activity();
   if (backups_.has_value()) status.backups = backups_->status();
+  if (works_ != nullptr) status.work_failure = works_->failure();
   status.running = phase_ == Phase::kRunning && !reported_;
   status.stall = watch_.stall();
   // That stall has ended, or this code would not run.

@@ -93,6 +93,8 @@ class HostedNode final : public NodeCore,
   void shut_down(Done<absl::Status> done) override;
   void wait_stopped(Done<absl::Status> done) override;
   void wait_stopped_until(CancellationPtr cancellation, Done<absl::Status> done) override;
+  void add_port(absl::AnyInvocable<bool()> finish) override { ports_.push_back(std::move(finish)); }
+  [[nodiscard]] bool finish_ports() override;
   void on_client_refused(RefusalReason reason, std::string text) override;
   void throw_later(std::exception_ptr thrown) override;
   // An error unless the node runs.
@@ -161,6 +163,7 @@ class HostedNode final : public NodeCore,
   void show(const Event& event);
   void on(const ClusterChanged& changed);
   void stopped(absl::Status status);
+  [[nodiscard]] NodeId hand_over_work();
   void after_work(absl::AnyInvocable<void()> then);
   void close_state();
   void ended();
@@ -208,6 +211,7 @@ class HostedNode final : public NodeCore,
   TurnShares turns_;                          // Of the appends of this drain.
   std::optional<QuickStrand::Hold> at_work_;  // While appends are pending.
   EventReporter reporter_;
+  std::vector<absl::AnyInvocable<bool()>> ports_;  // See add_port().
   std::vector<Done<absl::Status>> shut_down_waiters_;
   std::vector<std::pair<CancellationPtr, Done<absl::Status>>> stop_waiters_;
   std::multimap<NodeId, Done<absl::Status>> transfer_waiters_;  // By successor.

@@ -497,7 +497,8 @@ void Runner::show(const protocol::AppliedRun& applied) {
                     : observer_(Event(std::in_place_type<Applied>, applied.event_of(round)));
   }
   if (shows_each || hooks_.size() > 0) show_applied(applied, last, true);
-  membership_may_have_changed_ = membership_may_have_changed_ || state_.may_change_members();
+  if (state_.may_change_members() && !state_.has_fixed_window())
+    membership_may_have_changed_ = true;
   appends_.on(applied);
 }
 

@@ -148,6 +148,11 @@ class NodeCore {
   virtual void read_when_ready(ReadOptions /*options*/, WaitingQueryPtr query) {
     query->end(absl::UnimplementedError("no query can wait at this node"));
   }
+  // For a planned stop. From its first call on, `finish` makes a port refuse new appends. It
+  // returns whether the answers to all earlier ones have reached their clients.
+  virtual void add_port(absl::AnyInvocable<bool()> /*finish*/) {}
+  // Calls that function of each port, and returns whether all have finished.
+  [[nodiscard]] virtual bool finish_ports() { return true; }
 };
 using NodeCorePtr = std::shared_ptr<NodeCore>;
 

@@ -45,7 +45,9 @@ class StateAdapter final : public StateMachine {
   // A template, so that `nullptr` and `{}` still mean a pointer.
   template <std::same_as<StateMaker<S>> Maker>
   explicit StateAdapter(Maker make) : make_(std::move(make)) {
+    ComponentCensus census;
     adopt(make_());
+    if (state_ != nullptr) poison(census.omission_in(*state_));
   }
 
   // --- StateMachine ---
@@ -88,8 +90,7 @@ class StateAdapter final : public StateMachine {
     tell_watchers();
   }
   std::shared_ptr<const Cluster> cluster() const override {
-    std::shared_ptr<const Cluster> cluster;
-    if constexpr (HasComponents<S>) cluster = components_.cluster();
+    std::shared_ptr<const Cluster> cluster = components_.cluster();
     if constexpr (HasCluster<S>) {
       if (usable() && cluster == nullptr) {
         const ThreadMark mark(watched_, StallPlace::kApply, applied_.value());
@@ -98,9 +99,10 @@ class StateAdapter final : public StateMachine {
     }
     return cluster;
   }
-  bool may_change_members() const override { return may_change_members_; }
+  bool may_change_members() const override { return may_change_members_ || members_.is_shown(); }
   bool has_fixed_window() const override {
-    return !HasComponents<S> && !HasCluster<S> && !HasConcurrency<S> && !HasSkip<S>;
+    return !HasComponents<S> && !HasCluster<S> && !HasConcurrency<S> && !HasSkip<S> &&
+           !members_.is_used();
   }
 
   std::uint64_t concurrency() const override {
@@ -117,7 +119,7 @@ class StateAdapter final : public StateMachine {
     return concurrency_;
   }
   const Component* component(ComponentTag tag) const override {
-    return state() != nullptr ? components_.find(tag) : nullptr;
+    return state() != nullptr ? members_.if_shown(components_.find(tag)) : nullptr;
   }
   Duration shortest_timeout() const override {
     const Duration shortest = components_.shortest_timeout();
@@ -203,6 +205,7 @@ class StateAdapter final : public StateMachine {
     adopt(nullptr);
     loading_.reset();
     ids_.clear();
+    members_.clear();
     host_.clock = {};
     poisoned_.clear();
     if (sums_ != nullptr) sums_->clear();
@@ -298,6 +301,8 @@ class StateAdapter final : public StateMachine {
     tell_watchers();
   }
   [[nodiscard]] typename LocalOf<S>::Type& local() { return *local_; }
+  // Lets decorations change the members, whatever the state holds. Call it before the start.
+  void offer_members() { members_.offer(); }
   // For the marks of reads; may be null.
   [[nodiscard]] WatchedNode* watched() const { return watched_; }
 
@@ -375,7 +380,8 @@ class StateAdapter final : public StateMachine {
     return decode_content(reader, /*has_list=*/false, *state).empty() ? "" : failure;
   }
   [[nodiscard]] std::string decode_content(ByteReader reader, bool has_list, S& state) {
-    std::string failure = has_list ? adapter::components_of(&state).load(reader, &host_.clock) : "";
+    std::string failure =
+        has_list ? components_with_members(&state).load(reader, &host_.clock) : "";
     if (!failure.empty()) return failure;
     if constexpr (Serializable<S>) return decode_value(reader.raw(reader.left()), state, version_);
     return reader.left() == 0 ? "" : "it has fields, but the state has no serialize()";
@@ -389,10 +395,14 @@ class StateAdapter final : public StateMachine {
       return 0;
     }
   }
+  [[nodiscard]] ComponentSet components_with_members(S* state) {
+    ComponentSet own = adapter::components_of(state);
+    may_change_members_ = may_change_members_ || own.may_change_members();
+    return HasCluster<S> || state == nullptr ? own : members_.added_to(own);
+  }
   void adopt(std::unique_ptr<S> state) {
-    components_ = adapter::components_of(state.get());
+    components_ = components_with_members(state.get());
     state_ = std::move(state);
-    may_change_members_ = may_change_members_ || components_.may_change_members();
   }
   void upgrade(StateVersion to) {
     while (version_ < to && usable()) {
@@ -544,6 +554,7 @@ class StateAdapter final : public StateMachine {
   std::optional<typename LocalOf<S>::Type> local_{std::in_place};  // Empty in a spare adapter.
   std::unique_ptr<S> state_;                                       // Null after an ejection.
   ComponentSet components_;                                        // Of state_.
+  ImpliedMembership members_;
   ApplyHost host_;
   StateVersion version_ = versions_of<S>().oldest.state;
   bool may_change_members_ = HasCluster<S>;

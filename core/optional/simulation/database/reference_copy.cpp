@@ -104,6 +104,8 @@ absl::Status ReferenceCopy::change(Copy& copy, RoundNum round, Result& result) {
   std::optional<std::string> failure;
   for (;;) {
     if (absl::Status status = copy.database->begin(); !status.ok()) return status;
+    if (&copy == &copy_ && copy.state != nullptr)
+      copy.state->set_topic_listener(state_->topic_listener());
     failure = attempt(copy, step, first.state);
     if (failure.has_value()) break;
     copy.database->roll_back();

@@ -7,6 +7,7 @@
 //   S3 a restored snapshot is as good as the state that it was taken of
 //   S4 no state is ejected, every entry and every state serialises
 //   S5 the user's own rules              I11 clients' histories are linearizable, by rounds
+//   S6 a state that gets ready for a waiting query notifies its topic
 #pragma once
 
 #include <cstdint>
@@ -24,6 +25,7 @@
 #include <synod/simulation/detail/check_seeds.hpp>
 #include <synod/simulation/detail/checked_entries.hpp>
 #include <synod/simulation/detail/client_history.hpp>
+#include <synod/simulation/detail/notify_check.hpp>
 #include <synod/simulation/detail/probed_state.hpp>
 #include <synod/simulation/detail/restored_copy.hpp>
 #include <synod/simulation/detail/round_order.hpp>
@@ -387,6 +389,9 @@ std::optional<std::string> Rehearsal<S>::replay_log() {
   }
   StateAdapter<S> replay = adapter_of(fresh_state(), options_.state);
   replay.set_version(first_version_);
+  NotifyCheck<S> waiting(options_.queries);
+  replay.set_topic_listener(&waiting);
+  if (replay.state() != nullptr) (void)waiting.after_round(replay);
   std::optional<Outcome> outcome;
   replay.on_applied([&](const AppliedEffect<S>& effect) { outcome = effect.outcome; });
   for (std::size_t i = 1; i < log_.size(); ++i) {
@@ -415,6 +420,8 @@ std::optional<std::string> Rehearsal<S>::replay_log() {
     if (!found && reads.contains(round))
       found = compare_reads(round, *replay.state(), reads[round]);
     if (found) return found;
+    if (const Complaint missed = waiting.after_round(replay))
+      return "S6: after " + name(round, settled) + " " + *missed;
   }
   return std::nullopt;
 }
