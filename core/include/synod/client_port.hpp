@@ -176,8 +176,6 @@ struct HttpOptions {
   // Without TLS, a GET must name an IP address, "localhost" or one of these as its host. Otherwise
   // a site could point its own name at the port, and read the feed (DNS rebinding).
   std::vector<std::string> hosts = {};
-  // An Idempotency-Key holds at least this long after its entry took effect. At least a second.
-  Duration key_lifetime = std::chrono::minutes(10);
   // A request must arrive within this time after its first byte. Its answer may take longer.
   Duration request_timeout = std::chrono::seconds(10);
   // Not for applications: http_for() sets it.

@@ -31,7 +31,8 @@
 // - 400: the request is invalid. 404, 405, 413, 415 and 431 mean what they always do.
 // - 401: the password is missing or wrong. 403: the user, the site or the entry is refused.
 // - 408: the request did not arrive within HttpOptions::request_timeout.
-// - 409: the entry took effect, but its outcome is not kept; or its key was refused for good.
+// - 409: the entry took effect, but its outcome is forgotten; or the date of its key is older than
+//   the cluster remembers, or in the future.
 // - 410: the feed no longer has the entries, or the position is of another cluster.
 // - 421: this node does not serve the request. For a group, `machines` lists those that do.
 // - 422: the Idempotency-Key has been used with another entry.
@@ -39,13 +40,8 @@
 //   the disk is full. Try again, at any node, with the same Idempotency-Key.
 // - 500: the state's answer() has thrown.
 //
-// Each user has their own keys, and so has each group. They are kept in up to 256 sessions, and in
-// at most a quarter of the sessions that Tuning::origins_max allows. These hold about 200,000 keys
-// with small outcomes for each node of three; further keys get 429 until older ones expire. An
-// outcome of more than 64 KiB may not be kept. If the cluster has the maximum of sessions, a key
-// may hold for only a minute. If two different entries race with one key, only one takes effect,
-// but both requests may get its outcome. When the room runs short, a user gets at most half of
-// what the others have left.
+// Each user has their own keys, and so has each group. A request with a key may be a repeat, so its
+// fate is "did-not-happen" only with the status 422. It gets 503 where others get 429.
 #pragma once
 
 #include <utility>

@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <synod/origin.hpp>
-
-#include "http/keyed_append.hpp"
+#include <openssl/sha.h>
 
 namespace synod::http_detail {
 namespace {
@@ -19,6 +17,13 @@ absl::StatusOr<std::string> json_of_value(ToJson to_json, const Payload& value) 
   return json::write_text([&](json::Writer& writer) {
     to_json != nullptr ? to_json(value.bytes(), writer) : writer.bytes(value.bytes());
   });
+}
+
+// Clusters store it, so no release may compute another.
+std::uint64_t hash_of_body(const Payload& body) {
+  std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
+  SHA256(reinterpret_cast<const unsigned char*>(body.bytes().data()), body.size(), digest.data());
+  return ByteReader(std::as_bytes(std::span(digest))).u64();
 }
 
 template <class Value>
@@ -62,26 +67,12 @@ void Call::append(ClientService& service, Duration within) {
   auto on_outcome = [self = shared_from_this()](absl::StatusOr<Payload> outcome) {
     self->answer(self->codec_->outcome, std::move(outcome));
   };
-  if (route_.key.empty()) {
-    AppendOptions options;
-    options.timeout = within;
-    options.caller = caller_;
-    return service.append(*entry, options, std::move(on_outcome));
-  }
-  const KeyNumbers numbers = numbers_of(caller_->user, route_.key, entry->bytes());
-  const auto lifetime = std::chrono::ceil<std::chrono::seconds>(
-      std::clamp(site_->options.key_lifetime, kSessionTimeoutMin, kSessionTimeoutMax));
-  std::make_shared<KeyedAppend>(
-      codec_->keep(service), site_->loads,
-      KeyedAppend::Order{numbers, numbers_of(caller_->user, route_.key, body.bytes()).mark,
-                         *std::move(entry), caller_, lifetime, within},
-      [this,
-       on_outcome = std::move(on_outcome)](std::variant<absl::StatusOr<Payload>, Problem> result) {
-        auto* const problem = std::get_if<Problem>(&result);
-        problem != nullptr ? refuse(std::move(*problem))
-                           : on_outcome(std::get<0>(std::move(result)));
-      })
-      ->start();
+  AppendOptions options;
+  options.timeout = within;
+  options.caller = caller_;
+  options.key = route_.key;
+  if (!route_.key.empty()) options.request_hash = hash_of_body(body);
+  service.append(*entry, options, std::move(on_outcome));
 }
 
 void Call::ask(ClientService& service, Duration within, const QueryObserverPtr& observer) {

@@ -9,7 +9,6 @@
 
 #include <synod/http/detail/http_codec.hpp>
 
-#include "http/key_shelves.hpp"
 #include "http/problem.hpp"
 #include "http/route.hpp"
 #include "requests/errand.hpp"
@@ -21,7 +20,6 @@ struct Site {
   HttpOptions options;
   std::vector<Codec> codecs;
   std::size_t body_bytes_max = 0;
-  std::shared_ptr<ShelfLoads> loads = std::make_shared<ShelfLoads>();
 };
 
 // Its result is the body of the response. Only the node's strand uses it between run() and the

@@ -15,7 +15,10 @@ Code code_of(AppendErrorKind kind) {
     case AppendErrorKind::kDecoration:
       return Code::kForbidden;
     case AppendErrorKind::kAlreadyApplied:
+    case AppendErrorKind::kKeyOutOfDate:
       return Code::kConflict;
+    case AppendErrorKind::kReused:
+      return Code::kUnprocessable;
     case AppendErrorKind::kRangeFull:
       return Code::kGone;
     case AppendErrorKind::kTooLarge:

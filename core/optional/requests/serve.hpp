@@ -11,8 +11,8 @@
 
 namespace synod::client_detail {
 
-// The sessions that hold HTTP's keys have this nonce, but for the free bits. So anybody can guess
-// their ids, and no client may open, use or end one.
+// Release 0.4 kept HTTP's keys in sessions with this nonce, but for the free bits. Those keys still
+// hold, and anybody can guess the sessions' ids, so no client may open, use or end one.
 inline constexpr std::uint64_t kShelfNonce = 0x4854'5450'4b45'0000;  // It spells HTTPKE.
 inline constexpr std::uint32_t kShelfFreeBits = 0x1f07;
 

@@ -97,13 +97,6 @@ class HostedNode final : public NodeCore,
   void throw_later(std::exception_ptr thrown) override;
   // An error unless the node runs.
   [[nodiscard]] absl::StatusOr<NodeLink::Decorations> decorations() const;
-  // For reading the table of origins. It is null unless the node takes requests.
-  [[nodiscard]] const protocol::Replica* replica() const {
-    return takes_requests() ? runner_->replica() : nullptr;
-  }
-  [[nodiscard]] const Tuning& tuning() const { return options_.tuning; }
-  // Appends `entries`. After OK, this node's table of origins knows their fates for good.
-  void close_entries(const CloseEntries& entries, Duration within, Done<absl::Status> done);
   void status(Done<NodeStatus> done) override;
   [[nodiscard]] NodeStatus status_without_digest() const override;
   [[nodiscard]] ReplicaView view() const override;

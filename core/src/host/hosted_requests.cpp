@@ -37,18 +37,6 @@ void HostedNode::end_session(SessionId session, Caller caller, Done<absl::Status
   sessions_->end(session, std::move(done));
 }
 
-void HostedNode::close_entries(const CloseEntries& entries, Duration within,
-                               Done<absl::Status> done) {
-  if (!takes_requests()) return done(to_status(why_not_running()));
-  AppendRequest request;
-  request.entry = entry_of(entries);
-  request.deadline = deadline_after(within);
-  request.done = [done = std::move(done)](absl::StatusOr<AppendReceipt> result) mutable {
-    done(std::move(result).status());
-  };
-  runner_->append(std::move(request));
-}
-
 void HostedNode::read(ReadOptions options, Done<absl::Status> done) {
   if (!takes_requests()) return done(to_status(why_not_running()));
   if (!upgrades_->has(options.needs_version))

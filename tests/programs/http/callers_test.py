@@ -1,8 +1,6 @@
 #!/usr/bin/env python3
 """The state knows who called, and users cannot reach what belongs to others."""
 import base64
-import hashlib
-import itertools
 import os
 import re
 import ssl
@@ -13,12 +11,6 @@ from native import Fields, NativeClient, sized, var
 from servers import HttpCase, call, synod, wait_until
 
 REFUSED = ("kUnacceptable", "kDidNotHappen")
-
-
-def keys_of_one_bucket(user):
-    for key in map(str, itertools.count()):
-        if hashlib.sha256(f"{len(user)}:{user}{len(key)}:{key}".encode()).digest()[-1] % 32 == 0:
-            yield key
 
 
 class DeskCase(HttpCase):
@@ -106,29 +98,20 @@ class Tenants(DeskCase):
         self.assertEqual(ann.append(session, 2, b"next"), b"2:next")
         self.assertEqual(ann.request(3, session), b"")
 
-    def test_no_client_reaches_the_sessions_that_hold_the_keys(self):
+    def test_no_client_reaches_the_sessions_in_which_release_0_4_kept_keys(self):
         node, = self.start_desk(program="notes")
-        key = next(keys_of_one_bucket("ann"))
-        self.assertEqual(node.append(b"a", key, tls=self.tls("ann")).value, b"1:a")
         bob, nonce = self.native(node, "bob"), 0x4854_5450_4b45_0000
         own = Fields(bob.open(nonce))
-        cluster, last_round = own.var(), own.var()
-        for opened in range(1, last_round):
-            guess = var(cluster) + var(opened) + var(nonce % 2**32)
-            self.assertEqual((bob.request(3, guess), bob.append(guess, 1, b"b")), (REFUSED, REFUSED))
-        self.assertEqual(node.append(b"a", key, tls=self.tls("ann")).value, b"1:a")
+        guess = var(own.var()) + var(own.var() - 1) + var(nonce % 2**32)
+        self.assertEqual((bob.request(3, guess), bob.append(guess, 1, b"b")), (REFUSED, REFUSED))
 
     def test_a_user_who_takes_all_they_can_leaves_room_for_others(self):
         node, = self.start_desk(program="notes", settings=["tuning.origins_max=256"])
-        statuses = [node.append(b"b" * 8000, key, tls=self.tls("bob")).status
-                    for key in itertools.islice(keys_of_one_bucket("bob"), 20)]
-        self.assertEqual((statuses[0], statuses[-1]), (200, 429))
         bob = self.native(node, "bob")
         self.assertEqual([bob.open(nonce) for nonce in range(1, 130)][-1], ("kOverloaded", "kDidNotHappen"))
 
-        self.assertEqual(node.append(b"a", next(keys_of_one_bucket("ann")), tls=self.tls("ann")).status, 200)
         ann = self.native(node, "ann")
-        self.assertRegex(ann.append(ann.open(1), 1, b"a"), rb"^\d+:a$")
+        self.assertEqual(ann.append(ann.open(1), 1, b"a"), b"1:a")
 
     def test_only_the_listed_users_follow_the_log(self):
         node, = self.start_desk(program="notes", flags=["--followers", "bob"])

@@ -3,7 +3,6 @@
 import base64
 import concurrent.futures
 import gzip
-import hashlib
 import http.client
 import itertools
 import json
@@ -17,6 +16,7 @@ import ssl
 import subprocess
 import time
 import unittest
+import uuid
 
 from servers import PATIENCE, HttpCase, call, reply_on, synod, wait_until
 
@@ -37,13 +37,10 @@ def notes_in(events):
     return [base64.b64decode(event["data"]) for event in events]
 
 
-def hash_of(key):
-    """See core/optional/http/key_shelves.cpp."""
-    return hashlib.sha256(f"0:{len(key)}:{key}".encode()).digest()
-
-
-def keys_of_one_bucket(count):
-    return take((key for key in map(str, itertools.count()) if hash_of(key)[-1] % 32 == 0), count)
+def dated_key(seconds_ahead=0):
+    """A UUID of version 7."""
+    milliseconds = int((time.time() + seconds_ahead) * 1000)
+    return str(uuid.UUID(f"{milliseconds:012x}7{uuid.uuid4().hex[13:]}"))
 
 
 class Routes(HttpCase):
@@ -232,7 +229,7 @@ class Users(HttpCase):
     def test_each_user_has_their_rights_and_their_own_keys(self):
         node, anonymous = self.node, self.tls()
         self.assertEqual(node.append(b"a", "k", tls=self.tls("ann")).value, b"1:a")
-        large = b"b" * 100_000
+        large = b"b" * 40_000
         self.assertEqual([node.append(large, "k", tls=anonymous, **self.login("bob")).value for _ in range(2)],
                          [b"2:" + large] * 2)
         self.expect_problem(node.append(b"a", tls=anonymous, **self.login("rita")), 403, fate="did-not-happen")
@@ -297,10 +294,20 @@ class Keys(HttpCase):
         self.assertEqual(nodes[0].append({"amount": "5"}, "k").value, 5)
         self.expect_problem(nodes[1].append({"amount": 6}, "k"), 422)
 
-    def test_an_entry_that_failed_never_gets_the_outcome_of_another(self):
+    def test_no_refusal_of_a_request_with_a_key_denies_an_earlier_effect(self):
+        node, = self.start("stock", settings=["client_port.request_bytes_max=1KiB", "http.request_timeout=1s"])
+        key = dated_key()
+        self.assertEqual(node.append({"amount": 5}, key).value, 5)
+        for reply, status in ((node.append({"amount": "x"}, key), 400), (node.append(b"bytes", key), 415),
+                              (node.append({"amount": "5" * 2000}, key), 413),
+                              (node.append({"amount": 5}, key, Origin="https://other.example"), 403),
+                              (node.call("POST", "/apend", {"amount": 5}, Idempotency_Key=key), 404),
+                              (reply_on(node.send(HEAD + b"Idempotency-Key: k\r\nContent-Length: 2\r\n\r\na")), 408)):
+            self.expect_problem(reply, status, fate="unknown")
+
+    def test_a_key_from_the_future_is_refused(self):
         node, = self.start("notes")
-        large = b"a" * 1_500_000
-        self.assertEqual([node.append(note, "k").status for note in (large, b"b", large)], [413, 422, 413])
+        self.expect_problem(node.append(b"a", dated_key(10**8)), 409, fate="unknown")
         self.assertEqual(node.ask().value, 0)
 
     def test_a_key_wakes_a_group_that_has_nothing_else_to_do(self):
@@ -312,63 +319,15 @@ class Keys(HttpCase):
             wait_until(lambda: "groups_resting=1" in node.tell("status"), "the group rests")
             self.assertEqual(node.call("POST", "/groups/1/append", 1, Idempotency_Key="k").value, 1)
 
-    def test_racing_requests_take_effect_once_while_the_sessions_fill_up(self):
-        nodes = self.start("notes", 3)
-        # All keys fall into one bucket, and their outcomes fill several of its sessions.
-        keys = keys_of_one_bucket(60)
-
-        def append(node, key):
-            return node.append(key.encode().ljust(4000), key).value
-
-        with concurrent.futures.ThreadPoolExecutor(12) as pool:
-            outcomes = list(pool.map(append, itertools.cycle(nodes), [key for key in keys for _ in nodes]))
-        self.assertEqual(outcomes, [outcome for key in keys for outcome in [append(nodes[0], key)] * 3])
-        self.assertEqual(nodes[0].ask().value, len(keys))
-        self.assertRegex(nodes[0].tell("status"), r" sessions=[2-8]\b")
-
-    def test_a_late_copy_has_no_effect_in_an_older_session(self):
-        node, = self.start("notes")
-        first, key = keys_of_one_bucket(2)
-        node.append(b"a" * 10_000, first)
-        self.assertEqual(node.append(b"b", key).value, b"2:b")
-        # A node that has not heard of the bucket's second session would use this number in the first.
-        number = (int.from_bytes(hash_of(key)[:8], "big") >> 1) + 1
-        self.assertEqual(node.process.stop(), 0)
-        self.assertRegex(synod("journal", "inspect", self.folder / f"data-{node.port}"), rf"close\([^)]*\.{number}\b")
-
-    def test_keys_are_refused_rather_than_forgotten(self):
-        node, = self.start("notes", settings=["tuning.origins_max=256"])
-        note = b"a" * 60_000
-        keys = keys_of_one_bucket(4)
-        outcomes = [node.append(note, key).value for key in keys[:3]]
-        self.expect_problem(node.append(note, keys[3]), 429, kind="overloaded")
-        self.assertEqual([node.append(note, key).value for key in keys[:3]], outcomes)
-        self.assertEqual(node.append(b"free").value, b"4:free")
-
-    def test_an_outcome_that_is_not_kept_still_happens_once(self):
-        node, = self.start("notes")
-        self.assertEqual(node.append(b"a" * 300_000, "k").status, 200)
-        self.expect_problem(node.append(b"a" * 300_000, "k"), 409, fate="happened")
-        self.assertEqual(node.ask().value, 1)
-
-    def test_a_key_expires_after_its_lifetime(self):
-        node, = self.start("notes", settings=["http.key_lifetime=1s"])
-        began = time.monotonic()
-        node.append(b"a", "k")
-        wait_until(lambda: node.append(b"a", "k").value == b"2:a", "the key has expired")
-        self.assertGreaterEqual(time.monotonic() - began, 1)
-
-    def test_a_longer_lifetime_holds_from_the_next_key_on(self):
-        node, = self.start("notes", settings=["http.key_lifetime=5s"])
-        old, new = keys_of_one_bucket(2)
-        node.append(b"a", old)
-        node.process.close()
-        node.command[node.command.index("http.key_lifetime=5s")] = "http.key_lifetime=1h"
-        node.start()
-        node.wait()
-        self.assertEqual(node.append(b"b", new).value, b"2:b")
-        wait_until(lambda: node.append(b"a", old).value == b"3:a", "the old key has expired")
-        self.assertEqual(node.append(b"b", new).value, b"2:b")
+    def test_of_racing_entries_with_one_key_only_the_winner_and_its_repeats_succeed(self):
+        nodes, notes = self.start("notes", 3), [b"a", b"b", b"a"]
+        with concurrent.futures.ThreadPoolExecutor(3) as pool:
+            for number in range(1, 41):
+                key = dated_key()
+                replies = pool.map(lambda node, note: node.append(note, key), nodes, notes)
+                self.assertIn([reply.value if reply.status == 200 else reply.status for reply in replies],
+                              [[b"%d:a" % number, 422, b"%d:a" % number], [422, b"%d:b" % number, 422]])
+        self.assertEqual(nodes[0].ask().value, 40)
 
 
 class Examples(HttpCase):

@@ -3,7 +3,6 @@
 
 #include <gmock/gmock.h>
 
-#include "http/key_shelves.hpp"
 #include "http/request_reader.hpp"
 
 namespace synod::http_detail {
@@ -71,16 +70,6 @@ TEST(RequestReader, RefusesTooMuchBeforeItHasAllOfIt) {
   std::string many = kPost;
   while (many.size() < 2 * kHeadBytesMax) many += "A: b\r\n";
   expect_read(many, {"431"});
-}
-
-// Clusters store these numbers, so no release may compute others. Python's hashlib gave them.
-TEST(KeyNumbers, AreTheSameInEveryRelease) {
-  const KeyNumbers numbers = numbers_of("ann", "key", Payload::copy_of("entry").bytes());
-  EXPECT_EQ(numbers.bucket, 16u);
-  EXPECT_EQ(numbers.entry, 343018387338262234u);
-  EXPECT_EQ(numbers.mark, 359599593223423522u);
-  EXPECT_EQ(nonce_of_shelf(31, 7), 0x4854'5450'4b45'1f07u);
-  EXPECT_NE(numbers_of("an", "nkey", {}).entry, numbers.entry);
 }
 
 }  // namespace

@@ -74,7 +74,6 @@ void add_http_settings(Settings& settings, HttpOptions& http) {
   const SectionOf add{settings, "http"};
   add("origins", list_setting(http.origins, is_origin, "sites such as https://shop.example"));
   add("hosts", list_setting(http.hosts, is_host_name, "names of hosts, without a port"));
-  add("key_lifetime", time_setting(http.key_lifetime, kSessionTimeoutMin));
   add("request_timeout", time_setting(http.request_timeout, kShortestTime));
 }
 

@@ -57,16 +57,9 @@ template <class T>
   }
 }
 
-// A node's service, for as long as a request needs it.
-struct KeptService {
-  std::unique_ptr<ClientService> service;  // A copy.
-  NodeCorePtr core;                        // Of its node.
-};
-
 // The functions for one type of state.
 struct Codec {
   const std::type_info* service_type = nullptr;         // Its NodeService.
-  KeptService (*keep)(const ClientService&) = nullptr;  // Requires: the service has that type.
   FromJson entry = nullptr;                             // For an append.
   ToJson outcome = nullptr;                             // For an append.
   ToJson followed = nullptr;                            // For an entry of the feed.
@@ -79,11 +72,6 @@ struct Codec {
 template <class S>
 [[nodiscard]] Codec codec_of() {
   Codec codec{.service_type = &typeid(NodeService<S>),
-              .keep =
-                  [](const ClientService& service) {
-                    const auto& own = static_cast<const NodeService<S>&>(service);
-                    return KeptService{std::make_unique<NodeService<S>>(own), own.core()};
-                  },
               .entry = from_json_of<EntryOf<S>>(),
               .outcome = to_json_of<OutcomeValue<S>>(),
               .followed = to_json_of<EntryOf<S>>(),
