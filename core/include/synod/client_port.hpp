@@ -8,8 +8,7 @@
 // Without ClientPortOptions::tls, any program that reaches the port may use it.
 //
 // Besides the limits of its options, the port answers kOverloaded if 16 repeats of one entry wait,
-// or 4,096 requests to open or end sessions. In a burst of large queries, unsent_bytes_max can make
-// the node compute an answer several times. No metric shows this.
+// or 4,096 requests to open or end sessions.
 #pragma once
 
 #include <algorithm>
@@ -70,11 +69,20 @@ class NodeService final : public ClientService {
     core_->post(&NodeCore::end_session, session, caller, std::move(done));
   }
   bool tells_users_apart() const override { return AsksForCallers<S> || AnswersByCaller<S>; }
-  void follow(RoundNum after, FollowOptions options, Done done) override {
-    follow_at(*link_to(core_), after, options,
-              [done = std::move(done)](const absl::StatusOr<FeedPage<Payload>>& page) mutable {
-                done(page.ok() ? absl::StatusOr<Payload>(to_payload(*page)) : page.status());
-              });
+  void follow(RoundNum after, FollowOptions options, const QueryObserverPtr& observer,
+              Done done) override {
+    if (observer != nullptr) options.is_awaited = [observer] { return observer->has_client(); };
+    auto on_page = [observer,
+                    done = std::move(done)](const absl::StatusOr<FeedPage<Payload>>& page) mutable {
+      if (!page.ok()) return done(page.status());
+      if (observer == nullptr) return done(to_payload(*page));
+      if (!observer->on_enter()) return done(append_request::invalid("nobody can take the page"));
+      Payload bytes = to_payload(*page);
+      observer->on_answered(bytes.size());
+      observer->on_return();
+      done(std::move(bytes));
+    };
+    follow_at(*link_to(core_), after, std::move(options), std::move(on_page));
   }
   void ask_with_round(const Payload& bytes, ReadOptions options, Done done) override {
     ask_observed(bytes, options, true, anonymous_client(), nullptr, std::move(done));
@@ -187,8 +195,9 @@ struct HttpOptions {
 };
 
 struct ClientPortOptions {
-  // Beyond this, the port closes the connection that has been idle for longest. The port takes at
-  // most half of the file descriptors that the process may open: the journal needs some too.
+  // Beyond this, the port closes the connection that has been idle for longest, or else turns the
+  // new one away, and tells the caller why. The port takes at most half of the file descriptors
+  // that the process may open: the journal needs some too.
   std::size_t clients_max = 4096;
   std::uint32_t request_bytes_max = 2u << 20;  // One request; a longer one fails with kTooLarge.
   // How many requests of one client the node works on at once; it reads no more until one is done.
@@ -198,12 +207,10 @@ struct ClientPortOptions {
   // for the state count in none of these limits; they may take as much again, at least 256 bytes
   // each.
   std::size_t busy_bytes_max = 8u << 20;
-  // The size of the answers that clients have not read yet. Beyond it, the port replaces answers of
-  // more than 256 bytes by the error kOverloaded, and their clients ask again. It also reads no
-  // further requests from a client that has unread answers. There are two exceptions. Outcomes of
-  // appends may take eight times as much. And so that one slow client does not starve the others, a
-  // client whose own unread answers take less than a quarter of the limit still gets answers. The
-  // answers under this second exception may together take the limit once more.
+  // The room for answers that clients have not read yet; one client counts with a quarter of it at
+  // most. Queries and calls for the feed wait for room. While there is none, the port closes
+  // connections that have read nothing for a second. Eight times this size is the limit for one
+  // response over HTTP, and for the unread outcomes of one client.
   std::size_t unsent_bytes_max = 8u << 20;
   // The port reads this many requests of more than 4 KiB at a time; further ones wait. While one
   // waits, the port closes a connection that has not sent its whole request within the time-out.

@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -74,6 +75,8 @@ struct FollowOptions {
   // Not 0: the call fails with FailedPrecondition if the cluster has another identity. The calls
   // that take a FeedPosition set it.
   ClusterId cluster = {};
+  // Not for applications: a client port sets it. It returns false once the consumer has gone.
+  std::function<bool()> is_awaited = nullptr;
 };
 
 // What was read from the state as it was after `round`. Follow the log after that round.

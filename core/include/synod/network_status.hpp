@@ -24,10 +24,17 @@ enum class RefusalReason : std::uint8_t {
   kWrongName,           // It names a peer that this port does not accept, or a password is wrong.
   kByPeer,              // The other side refused this node.
   kStranger,            // Another protocol, version, cluster or local user, or an id in use.
+  kFull,                // A client port has too many connections, or has closed a stalled one.
+  kOverloaded,          // A client port has had no room for a request, and has refused only that.
 };
-inline constexpr std::array<std::string_view, 6> kRefusalNames = {
-    "no_certificate", "foreign_certificate", "expired_certificate", "wrong_name", "by_peer",
-    "stranger"};
+inline constexpr std::array<std::string_view, 8> kRefusalNames = {"no_certificate",
+                                                                  "foreign_certificate",
+                                                                  "expired_certificate",
+                                                                  "wrong_name",
+                                                                  "by_peer",
+                                                                  "stranger",
+                                                                  "full",
+                                                                  "overloaded"};
 
 struct RefusalCounts {
   std::array<std::uint64_t, kRefusalNames.size()> counts = {};

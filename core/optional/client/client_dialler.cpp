@@ -146,6 +146,11 @@ bool ClientDialler::on_frame(ClientLink& link, std::span<const std::byte> body) 
   Answer answer;
   if (!decode(body, answer)) return false;
   if (answer.number == kNoticeNumber) return on_notice(link, answer);
+  if (answer.number == kFullNumber && answer.error.has_value() && &link == link_.get()) {
+    leave(answer.error->detail);
+    owner_.on_progress();
+    return true;
+  }
   if (answer.number == kMembersNumber) {
     if (&link == link_.get()) owner_.on_members(answer);
     return true;

@@ -87,21 +87,32 @@ void ClientGate::admit(Socket socket, const PortProtocol* protocol, Admitted adm
   if (const std::string why = mistake(); !why.empty())
     return service_.on_refused(RefusalReason::kStranger, why);
   if (options_.tls == nullptr) return admitted(std::move(stream), "", {});
+  const CallerPtr caller = begin_handshake(stream, protocol, std::move(admitted));
+  if (!allows_plain(protocol)) return secure(caller);
+  stream->await_first_byte([this, caller](const asio::error_code& error) {
+    proceed(caller, error, &ClientGate::on_first_byte);
+  });
+}
+
+void ClientGate::turn_away(const std::shared_ptr<Stream>& stream, const PortProtocol* protocol,
+                           Bytes last_words, std::shared_ptr<void> keeper) {
+  hang_up(begin_handshake(stream, protocol, [keeper = std::move(keeper)](const auto&...) {}),
+          std::move(last_words));
+}
+
+ClientGate::CallerPtr ClientGate::begin_handshake(const std::shared_ptr<Stream>& stream,
+                                                  const PortProtocol* protocol, Admitted admitted) {
   make_room();
   const auto deadline = std::make_shared<Timer>(stream->get_executor(), options_.login_timeout);
   handshakes_.push_back({stream, stream->address(false), Timer::clock_type::now(), deadline});
-  const auto caller =
-      std::make_shared<Caller>(Caller{handshakes_.back(), protocol, std::move(admitted)});
+  auto caller = std::make_shared<Caller>(Caller{handshakes_.back(), protocol, std::move(admitted)});
   deadline->async_wait([this, caller](const asio::error_code&) {
     if (!forget(caller->handshake)) return;
     report(*caller, {RefusalReason::kStranger,
                      "it did not prove its name within ClientPortOptions::login_timeout"});
     caller->handshake.stream->close();
   });
-  if (!allows_plain(protocol)) return secure(caller);
-  stream->await_first_byte([this, caller](const asio::error_code& error) {
-    proceed(caller, error, &ClientGate::on_first_byte);
-  });
+  return caller;
 }
 
 void ClientGate::on_first_byte(const CallerPtr& caller) {

@@ -34,6 +34,9 @@ class ClientGate {
   // Calls `admitted`, perhaps at once, or drops it. It must keep the gate alive. `protocol` is null
   // for Synod's own.
   void admit(Socket socket, const PortProtocol* protocol, Admitted admitted);
+  // Sends a caller whom it has admitted these last bytes. `keeper` must keep the gate alive.
+  void turn_away(const std::shared_ptr<Stream>& stream, const PortProtocol* protocol,
+                 Bytes last_words, std::shared_ptr<void> keeper);
   // For a further login on a connection that was admitted with a password. It reports a wrong one.
   [[nodiscard]] bool accepts(const Stream& stream, const Login& login);
   // An error if the admitted `user` may not make this request. serve() checks the right to follow.
@@ -67,6 +70,8 @@ class ClientGate {
   [[nodiscard]] bool allows_plain(const PortProtocol* protocol) const;
   // What `user` may do; empty if the port does not serve them.
   [[nodiscard]] std::optional<Access> access_of(const std::string& user) const;
+  [[nodiscard]] CallerPtr begin_handshake(const std::shared_ptr<Stream>& stream,
+                                          const PortProtocol* protocol, Admitted admitted);
   void make_room();
   // Adds `bytes` to the caller's input, and then takes the next step, if there is one.
   void read(const CallerPtr& caller, std::size_t bytes, Step next);

@@ -1,5 +1,9 @@
 #include "client/client_link.hpp"
 
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -64,7 +68,8 @@ std::size_t ClientLink::next_buffer_size() const {
 }
 
 std::span<std::byte> ClientLink::make_room() {
-  if (reading_ || ((filled_ >= kReadBytes || !has_frames_) && !owner_->may_grow(*this))) return {};
+  if (reading_ || !has_input_) return {};
+  if ((filled_ >= kReadBytes || !has_frames_) && !owner_->may_grow(*this)) return {};
   if (buffer_.size() == filled_) {
     buffer_.reserve(next_buffer_size());
     buffer_.resize(next_buffer_size());
@@ -82,6 +87,10 @@ void ClientLink::read() {
         self->reading_ = false;
         if (self->owner_ == nullptr) return;
         const bool rested = error == asio::error::operation_aborted;
+        if (error == asio::error::eof && !self->has_frames_ && self->has_output_) {
+          self->has_input_ = false;
+          return self->go_on();
+        }
         if (error && !rested) return self->fail(error);
         self->on_read(bytes);
       });
@@ -163,6 +172,24 @@ void ClientLink::send(Bytes frame) {
   if (!writing_) write();
 }
 
+void ClientLink::finish_writing() {
+  has_output_ = false;
+  stream_->notify_close();
+  stream_->finish_writing();
+  if (!has_input_) stream_->strand().post([self = shared_from_this()] { self->end(); });
+}
+
+// The socket becomes writable only after a third of its buffer has left, which may take a steady
+// reader many seconds. The kernel knows when it has last sent something.
+bool ClientLink::has_stalled() const {
+  constexpr std::uint32_t kStallMilliseconds = 1000;
+  tcp_info connection{};
+  socklen_t size = sizeof(connection);
+  return is_congested_ &&
+         ::getsockopt(stream_->descriptor(), IPPROTO_TCP, TCP_INFO, &connection, &size) == 0 &&
+         connection.tcpi_last_data_sent >= kStallMilliseconds;
+}
+
 void ClientLink::gather() {
   if (std::exchange(writing_, true)) return;
   stream_->strand().post(
@@ -173,6 +200,7 @@ void ClientLink::gather() {
 void ClientLink::write() {
   writing_ = true;
   const LinkOutput::Progress progress = output_->write();
+  is_congested_ = progress == LinkOutput::Progress::kNeedsRoom;
   auto then = [self = shared_from_this(), progress,
                bytes = output_->take_written_bytes()](const asio::error_code& = {}) {
     self->unsent_ -= bytes;
@@ -208,6 +236,11 @@ void ClientLink::end() {
   const std::shared_ptr<ClientLink> kept = shared_from_this();
   close();
   owner->on_ended(*this);
+}
+
+void ClientLink::hang_up() {
+  if (output_->write() == LinkOutput::Progress::kWritten && !has_frames_) stream_->notify_close();
+  close();
 }
 
 void ClientLink::close() {

@@ -23,6 +23,9 @@ using tcp_detail::Timer;
 // and a text protocol.
 inline constexpr std::string_view kGreeting{"\0synod\0\1", 8};
 
+// The number of the answer with which a full port closes a connection. Older clients ignore it.
+inline constexpr std::uint64_t kFullNumber = UINT64_MAX - 2;
+
 // How many bytes a link reads at a time. A longer request needs the leave of Owner::may_grow().
 inline constexpr std::size_t kReadBytes = 4u << 10;
 // While its reads fill the buffer, a link reads on before other handlers run, until it has so many
@@ -40,7 +43,8 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
     virtual bool on_long_frame(ClientLink& /*link*/, std::span<const std::byte> /*start*/) {
       return false;
     }
-    // After welcome_unframed(): takes all bytes that have come. They are none after a wake().
+    // After welcome_unframed(): takes all bytes that have come. They are none after a wake(),
+    // and when has_input() has become false.
     virtual void on_bytes(ClientLink& /*link*/, std::span<const std::byte> /*bytes*/) {}
     // Some bytes came, perhaps a part of a frame.
     virtual void on_heard(ClientLink& /*link*/) {}
@@ -73,11 +77,15 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void resume();
   void wake();
   void send(Bytes frame);
-  // The peer reads the end of the stream. Requires: no bytes are unsent.
-  void finish_writing() {
-    stream_->notify_close();
-    stream_->finish_writing();
-  }
+  // The peer reads the end of the stream. The link ends once the peer has finished writing too.
+  // Requires: no bytes are unsent.
+  void finish_writing();
+  // False once the peer of a link without frames has finished writing. It may still be reading.
+  [[nodiscard]] bool has_input() const { return has_input_; }
+  // Whether bytes wait because the peer has not read the earlier ones.
+  [[nodiscard]] bool is_congested() const { return is_congested_; }
+  // Whether it is congested, and the peer has taken nothing for a second.
+  [[nodiscard]] bool has_stalled() const;
   // Makes the frames of this turn of the strand leave together, after it.
   void gather();
   [[nodiscard]] std::size_t unsent_bytes() const { return unsent_; }
@@ -86,6 +94,9 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   [[nodiscard]] const std::shared_ptr<LinkOutput>& output() const { return output_; }
   // Closes the socket and forgets the owner.
   void close();
+  // Sends what the socket takes at once, and then closes. With TLS, a link without frames sends the
+  // closing alert if all other bytes have left.
+  void hang_up();
 
  private:
   enum class Side : std::uint8_t { kNode, kClient };
@@ -115,6 +126,9 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   std::size_t skip_ = 0;         // Bytes of an oversized frame still to discard.
   std::size_t unsent_ = 0;
   bool has_frames_ = true;
+  bool has_input_ = true;
+  bool has_output_ = true;
+  bool is_congested_ = false;
   bool writing_ = false;
   bool reading_ = false;
   bool paused_ = false;

@@ -1,8 +1,6 @@
 #include <synod/client_port.hpp>
 
-#include <netinet/tcp.h>
 #include <sys/resource.h>
-#include <sys/socket.h>
 
 #include <algorithm>
 #include <atomic>
@@ -19,13 +17,13 @@
 
 #include "client/allowances/row_allowance.hpp"
 #include "client/allowances/shares.hpp"
-#include "client/allowances/unsent_answers.hpp"
 #include "client/client_gate.hpp"
 #include "client/client_link.hpp"
 #include "client/client_router.hpp"
 #include "client/port_directory.hpp"
 #include "client/port_protocol.hpp"
 #include "client/query_announcer.hpp"
+#include "client/waiting/answer_room.hpp"
 #include "client/waiting/waiting_room.hpp"
 #include "host/shared/reactor.hpp"
 #include "host/tcp/tcp_address.hpp"
@@ -37,9 +35,10 @@ using namespace client_detail;
 
 namespace {
 
-// If a client reads no answers, the port stops reading its requests and later disconnects it.
+// If a client reads no answers, the port stops reading its requests.
 constexpr std::size_t kUnsentBytesMax = 256u << 10;
-constexpr int kUnacknowledgedMilliseconds = 30'000;
+constexpr const char* kNoRoomForAnswer =
+    "the unsent answers exceed ClientPortOptions::unsent_bytes_max";
 // A request outlives its connection. A client that is still there asks again.
 constexpr Duration kWithinMax = std::chrono::minutes(1);
 
@@ -51,10 +50,9 @@ ClientPortOptions within_descriptor_limit(ClientPortOptions options) {
   return options;
 }
 
-absl::Status refusal_when_busy(const Request& request, const std::string& limit) {
-  return to_status({.kind = AppendErrorKind::kOverloaded,
-                    .fate = fate_if_refused(request),
-                    .detail = "the requests in progress exceed " + limit});
+Bytes frame_of_full_port(const std::string& why) {
+  const AppendError error{.kind = AppendErrorKind::kOverloaded, .detail = why};
+  return frame_of(Answer{kFullNumber, {}, error, {}});
 }
 
 // What a request takes of the port's bytes. A stuck part must not collect small ones without end.
@@ -65,13 +63,6 @@ std::size_t weight_of(std::size_t bytes) { return std::max(bytes, kSmallBytes); 
 Fate client_detail::fate_if_refused(const Request& request) {
   const auto* const append = std::get_if<AppendMessage>(&request.what);
   return append != nullptr ? append->entry.fate_if_refused() : Fate::kDidNotHappen;
-}
-
-// An append has taken effect by now. Its repeat has no effect, and gets the outcome.
-absl::Status client_detail::refusal_of_answer(bool is_append) {
-  return to_status({.kind = AppendErrorKind::kOverloaded,
-                    .fate = is_append ? Fate::kUnknown : Fate::kDidNotHappen,
-                    .detail = "the unsent answers exceed ClientPortOptions::unsent_bytes_max"});
 }
 
 class ClientPort::Implementation : public std::enable_shared_from_this<Implementation> {
@@ -127,6 +118,9 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
       return port->service_->name();
     }
     [[nodiscard]] bool serves_groups() const override { return port->router_ != nullptr; }
+    [[nodiscard]] std::size_t answer_bytes_max() const override {
+      return 8 * std::min(port->options_.unsent_bytes_max, SIZE_MAX / 8);
+    }
     bool log_in(const Login& login) override;
     bool begin_large() override { return port->begin_large(*this); }
     void end_request() override;
@@ -140,16 +134,13 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     void answer(std::uint64_t number, absl::StatusOr<Payload> result,
                 const ClientRouter::Postscript* postscript = nullptr);
     void go_on();
-    [[nodiscard]] QueryObserverPtr observer_of(const Request& request,
-                                               std::uint64_t part = 0) const {
-      if (request.query() == nullptr) return nullptr;
-      if (announcer == nullptr) return observer_without_waiting();
-      return announcer->observe(request.number, part);
-    }
+    void pass(const Request& request, ClientRouter::Reply reply, QueryObserverPtr observer) const;
+    // As pass(), but a request that only reads waits for room.
+    void pass_in_turn(const Request& request, ClientRouter::Reply reply, std::uint64_t part = 0);
     [[nodiscard]] bool is_full() const {
       return busy >= port->options_.requests_max ||
              busy_bytes > port->options_.busy_bytes_max / 2 ||
-             link->unsent_bytes() > (port->unsent_.is_full() ? 0 : kUnsentBytesMax);
+             link->unsent_bytes() > kUnsentBytesMax;
     }
 
     Implementation* port;
@@ -160,7 +151,8 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     std::size_t busy_bytes = 0;
     Shares request_shares{port->options_.requests_max};  // Only a port with a router uses these.
     Shares byte_shares{port->options_.busy_bytes_max / 2};
-    std::size_t unsent_bytes = 0;  // As last counted in the port's sum.
+    AnswerRoom::AccountPtr account = std::make_shared<AnswerRoom::Account>(*port->answers_);
+    std::size_t unsent_bytes = 0;  // As last counted in the account.
     std::list<std::shared_ptr<Connection>>::iterator place;
     std::shared_ptr<QueryAnnouncer> announcer;    // It is null unless the client wants notices.
     bool sends_large = false;                     // It is in `large_`.
@@ -170,7 +162,11 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   [[nodiscard]] absl::Status open(Entrance& entrance, const std::string& address);
   [[nodiscard]] std::string address_of(const Entrance& entrance) const;
   void add(PortProtocol* protocol, std::shared_ptr<Stream> stream, std::string user, Bytes early);
+  // These two tell the operator, and return what the caller learns.
+  [[nodiscard]] absl::Status refuse(Fate fate, const std::string& why);
+  std::string report_full();
   void make_room();
+  [[nodiscard]] bool close_stalled();
   void drop(Connection& connection);
   [[nodiscard]] bool begin_large(Connection& connection);
   void end_large(Connection& connection);
@@ -194,7 +190,10 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   std::size_t busy_bytes_ = 0;      // Also of connections that have ended.
   Shares shares_{options_.busy_bytes_max};
   WaitingRoom waiting_room_{options_.busy_bytes_max};
-  UnsentAnswers unsent_{options_.unsent_bytes_max};
+  std::shared_ptr<AnswerRoom> answers_ = std::make_shared<AnswerRoom>(
+      strand_, options_.unsent_bytes_max,
+      AnswerRoom::Port{[this] { return close_stalled(); },
+                       [this] { return refuse(Fate::kDidNotHappen, kNoRoomForAnswer); }});
   RowAllowance rows_;
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
@@ -215,10 +214,11 @@ auto ClientPort::Implementation::Connection::begin(const Request& request, std::
     const auto asked = weak.lock();
     if (asked == nullptr) return;
     asked->busy_bytes -= bytes;
-    const bool is_large = result.ok() && result->size() > kSmallBytes;
-    const bool has_room = open->unsent_.has_room(asked->unsent_bytes, is_append);
-    asked->answer(number, is_large && !has_room ? refusal_of_answer(is_append) : std::move(result),
-                  postscript);
+    // An append cannot wait for room, because it has taken effect. Its repeat gets the outcome.
+    if (is_append && result.ok() && result->size() > kSmallBytes &&
+        asked->unsent_bytes > asked->answer_bytes_max())
+      result = open->refuse(Fate::kUnknown, kNoRoomForAnswer);
+    asked->answer(number, std::move(result), postscript);
   };
 }
 
@@ -258,13 +258,15 @@ void ClientPort::Implementation::Connection::submit(Request request, std::size_t
   } else if (request.waits()) {
     wait(request, bytes);
   } else if (bytes > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
-    answer(request.number, refusal_when_busy(request, "ClientPortOptions::busy_bytes_max"));
+    answer(request.number,
+           port->refuse(fate_if_refused(request),
+                        "the requests in progress exceed ClientPortOptions::busy_bytes_max"));
   } else if (port->router_ != nullptr) {
     route(request, bytes);
   } else if (asks_for_members(request) && port->directory_.has_value()) {
     port->directory_->answer(request, begin(request, bytes));
   } else {
-    client_detail::serve(*port->service_, request, begin(request, bytes), observer_of(request));
+    pass_in_turn(request, begin(request, bytes));
   }
   if (is_full()) link->pause();
 }
@@ -274,7 +276,9 @@ void ClientPort::Implementation::Connection::route(const Request& request, std::
   const std::uint64_t part = port->router_->part_of(request);
   if (!request_shares.has_room(part, 1) || !byte_shares.has_room(part, bytes) ||
       !port->shares_.has_room(part, weight_of(bytes))) {
-    return answer(request.number, refusal_when_busy(request, "this group's share of the port"));
+    return answer(request.number,
+                  port->refuse(fate_if_refused(request),
+                               "the requests in progress exceed this group's share of the port"));
   }
   request_shares.take(part, 1);
   byte_shares.take(part, bytes);
@@ -289,17 +293,48 @@ void ClientPort::Implementation::Connection::route(const Request& request, std::
     }
     done(std::move(result), postscript);
   };
+  pass_in_turn(request, std::move(reply), part);
+}
+
+void ClientPort::Implementation::Connection::pass_in_turn(const Request& request,
+                                                          ClientRouter::Reply reply,
+                                                          std::uint64_t part) {
+  if (!request.only_reads()) return pass(request, std::move(reply), nullptr);
+  auto again = [weak = weak_from_this()](const Request& read, ClientRouter::Reply then,
+                                         QueryObserverPtr observer) {
+    const auto self = weak.lock();
+    self != nullptr ? self->pass(read, std::move(then), std::move(observer))
+                    : then(absl::CancelledError(), nullptr);
+  };
+  const bool is_announced = announcer != nullptr && request.query() != nullptr;
+  port->answers_->read(account, request,
+                       is_announced ? announcer->observe(request.number, part) : nullptr, again,
+                       std::move(reply));
+}
+
+void ClientPort::Implementation::Connection::pass(const Request& request, ClientRouter::Reply reply,
+                                                  QueryObserverPtr observer) const {
+  if (port->router_ == nullptr) {
+    auto done = [reply = std::move(reply)](absl::StatusOr<Payload> result) mutable {
+      reply(std::move(result), nullptr);
+    };
+    return client_detail::serve(*port->service_, request, std::move(done), observer);
+  }
   const auto check = [this] {
     const TlsSession* const tls = link->stream().tls();
     return port->gate_.why_no_administrator(tls != nullptr ? tls->peer().user : "");
   };
-  port->router_->route(request, check, std::move(reply), observer_of(request, part));
+  port->router_->route(request, check, std::move(reply), std::move(observer));
 }
 
 // A query that waits is not in progress, so it takes nothing from the limits of other requests.
 void ClientPort::Implementation::Connection::wait(const Request& request, std::size_t bytes) {
   const QueryObserverPtr seat = port->waiting_room_.admit(weak_from_this(), weight_of(bytes));
-  if (seat == nullptr) return answer(request.number, WaitingRoom::refusal());
+  if (seat == nullptr) {
+    return answer(request.number,
+                  port->refuse(Fate::kDidNotHappen,
+                               "the queries that wait exceed ClientPortOptions::busy_bytes_max"));
+  }
   --busy;
   auto reply = [weak = weak_from_this(), number = request.number](
                    absl::StatusOr<Payload> result,
@@ -309,9 +344,7 @@ void ClientPort::Implementation::Connection::wait(const Request& request, std::s
     ++asked->busy;
     asked->answer(number, std::move(result), postscript);
   };
-  if (port->router_ == nullptr) return client_detail::serve(*port->service_, request, reply, seat);
-  const auto check = [] { return std::string("a query that waits administers nothing"); };
-  port->router_->route(request, check, reply, seat);
+  pass(request, reply, seat);
 }
 
 bool ClientPort::Implementation::Connection::on_long_frame(ClientLink& /*from*/,
@@ -342,7 +375,9 @@ void ClientPort::Implementation::Connection::answer(std::uint64_t number,
 }
 
 void ClientPort::Implementation::Connection::go_on() {
-  port->unsent_.change(std::exchange(unsent_bytes, link->unsent_bytes()), link->unsent_bytes());
+  if (!account->is_open) return;
+  account->change(std::exchange(unsent_bytes, link->unsent_bytes()), link->unsent_bytes());
+  port->answers_->go_on();
   if (!is_full()) link->resume();
 }
 
@@ -457,9 +492,12 @@ void ClientPort::Implementation::serve(PortProtocol* protocol, Socket socket) {
 void ClientPort::Implementation::add(PortProtocol* protocol, std::shared_ptr<Stream> stream,
                                      std::string user, Bytes early) {
   if (connections_.size() >= options_.clients_max) make_room();
-  if (connections_.size() >= options_.clients_max) return;  // The client tries another node.
-  (void)::setsockopt(stream->descriptor(), IPPROTO_TCP, TCP_USER_TIMEOUT,
-                     &kUnacknowledgedMilliseconds, sizeof(kUnacknowledgedMilliseconds));
+  if (connections_.size() >= options_.clients_max) {
+    const std::string why = report_full();
+    return gate_.turn_away(stream, protocol,
+                           protocol != nullptr ? protocol->apology(why) : frame_of_full_port(why),
+                           shared_from_this());
+  }
   const auto connection = std::make_shared<Connection>(*this);
   if (!user.empty())
     connection->caller = std::make_shared<const Caller>(Caller::client(std::move(user)));
@@ -485,17 +523,52 @@ void ClientPort::Implementation::serve_later(asio::ip::tcp::socket socket) {
   });
 }
 
+absl::Status ClientPort::Implementation::refuse(Fate fate, const std::string& why) {
+  service_->on_refused(RefusalReason::kOverloaded, "the client port refuses requests: " + why);
+  return to_status({.kind = AppendErrorKind::kOverloaded, .fate = fate, .detail = why});
+}
+
+std::string ClientPort::Implementation::report_full() {
+  std::string why = "the client port is full, with " + std::to_string(connections_.size()) +
+                    " connections: raise client_port.clients_max, or the limit on descriptors";
+  service_->on_refused(RefusalReason::kFull, why);
+  return why;
+}
+
+// A caller that has finished writing has probably gone.
 void ClientPort::Implementation::make_room() {
-  const auto idle = std::ranges::find_if(connections_, [](const auto& connection) {
-    return connection->busy == 0 ||
-           (connection->dialogue != nullptr && connection->dialogue->only_waits());
+  const auto idle = std::ranges::find_if(connections_, [](const auto& each) {
+    if (each->link->is_congested()) return each->link->has_stalled();
+    return each->busy == 0 || !each->link->has_input() ||
+           (each->dialogue != nullptr && each->dialogue->only_waits());
   });
-  if (idle != connections_.end()) drop(**idle);
+  if (idle == connections_.end()) return;
+  Connection& displaced = **idle;
+  const std::string why = report_full();
+  displaced.dialogue != nullptr ? displaced.dialogue->on_displaced(why)
+                                : displaced.link->send(frame_of_full_port(why));
+  drop(displaced);
+}
+
+bool ClientPort::Implementation::close_stalled() {
+  const auto held = [](const auto& each) {
+    return each->link->has_stalled() ? each->unsent_bytes : 0;
+  };
+  const auto worst = std::ranges::max_element(connections_, {}, held);
+  if (worst == connections_.end() || held(*worst) == 0) return false;
+  service_->on_refused(RefusalReason::kFull,
+                       "the client port closes the connection with " +
+                           (*worst)->link->stream().address(false) +
+                           ", which has stopped reading: " + kNoRoomForAnswer);
+  drop(**worst);
+  return true;
 }
 
 void ClientPort::Implementation::drop(Connection& connection) {
-  connection.link->close();
-  unsent_.change(connection.unsent_bytes, 0);
+  connection.link->hang_up();
+  connection.account->is_open = false;
+  connection.account->change(connection.unsent_bytes, 0);
+  answers_->go_on();
   end_large(connection);
   connections_.erase(connection.place);
 }
@@ -507,7 +580,11 @@ void ClientPort::Implementation::close() {
   if (patience_.has_value()) patience_->cancel();
   large_.clear();
   gate_.close();
-  for (const auto& connection : std::exchange(connections_, {})) connection->link->close();
+  answers_->close();
+  for (const auto& connection : std::exchange(connections_, {})) {
+    connection->link->hang_up();
+    connection->account->is_open = false;
+  }
 }
 
 // --- The handle ----------------------------------------------------------------------------------

@@ -14,13 +14,11 @@
 
 namespace synod::client_detail {
 
-// Small requests and answers bypass the byte limits, because they keep sessions alive.
+// Small requests bypass the byte limits, because they keep sessions alive.
 inline constexpr std::size_t kSmallBytes = 256;
 
 // The fate that a node reports if it refuses the request. Another one may have a copy of an append.
 [[nodiscard]] Fate fate_if_refused(const Request& request);
-// Replaces an answer for which the port has no room.
-[[nodiscard]] absl::Status refusal_of_answer(bool is_append);
 
 // A port that has such a service gives it whole requests, and shares its limits among the parts.
 class ClientRouter : public ClientService {

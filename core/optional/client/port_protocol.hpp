@@ -24,6 +24,7 @@ class Seat {
   [[nodiscard]] virtual ClientLink& client_link() = 0;
   [[nodiscard]] virtual const std::string& cluster_name() const = 0;
   [[nodiscard]] virtual bool serves_groups() const = 0;
+  [[nodiscard]] virtual std::size_t answer_bytes_max() const = 0;
   // Changes the user of the connection. Returns false, and reports it, if the password is wrong.
   [[nodiscard]] virtual bool log_in(const Login& login) = 0;
   // Whether the connection may hold more than kReadBytes of a request now. If not, the port wakes
@@ -51,6 +52,8 @@ class Dialogue {
   // The postscript may be null.
   virtual void on_answer(absl::StatusOr<Payload> result,
                          const ClientRouter::Postscript* postscript) = 0;
+  // The port is about to close the connection, to make room for another one.
+  virtual void on_displaced(const std::string& why) = 0;
   // The link has written all that it was given.
   virtual void on_drained() = 0;
 };
@@ -73,6 +76,8 @@ class PortProtocol {
   // The last bytes for a caller whom the port does not let in. `input` may be empty.
   [[nodiscard]] virtual Bytes denial(std::span<const std::byte> input,
                                      const std::string& why) const = 0;
+  // The last bytes for a caller for whom the port has no room.
+  [[nodiscard]] virtual Bytes apology(const std::string& why) const = 0;
 };
 
 }  // namespace synod::client_detail

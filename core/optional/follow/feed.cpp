@@ -70,6 +70,7 @@ class Feed::Implementation {
   };
 
   void serve();
+  void end_abandoned();
   [[nodiscard]] Answer answer(std::uint64_t number, Call& call);
   [[nodiscard]] Answer answer_from_journal(Call& call);
   [[nodiscard]] Answer answer_without_entries(std::uint64_t number, Call& call);
@@ -118,6 +119,7 @@ void Feed::Implementation::stop() {
 void Feed::Implementation::follow(RoundNum after, FollowOptions options, PageDone done) {
   if (has_stopped_) return done(feed_error(AppendErrorKind::kShutDown));
   if (context_ == nullptr) return done(not_ready("the node has not finished its start"));
+  if (calls_.size() + arrivals_.size() >= options_.calls_max) end_abandoned();
   if (calls_.size() + arrivals_.size() >= options_.calls_max) {
     return done(feed_error(AppendErrorKind::kOverloaded,
                            "too many consumers are waiting (Feed::Options::calls_max)"));
@@ -126,6 +128,16 @@ void Feed::Implementation::follow(RoundNum after, FollowOptions options, PageDon
   options.bytes_max = std::min(options.bytes_max, kPageBytesMax);
   if (options.timeout <= Duration::zero()) options.timeout = kFollowTimeout;
   arrivals_.push_back({after, options, std::move(done)});
+}
+
+void Feed::Implementation::end_abandoned() {
+  std::vector<PageDone> abandoned;
+  for (auto& [number, call] : calls_) {
+    if (call.options.is_awaited && !call.options.is_awaited())
+      abandoned.push_back(std::exchange(call.done, nullptr));
+  }
+  std::erase_if(calls_, [](const auto& each) { return each.second.done == nullptr; });
+  for (PageDone& done : abandoned) done(feed_error(AppendErrorKind::kInvalid, "nobody waits"));
 }
 
 void Feed::Implementation::on_deadline() {

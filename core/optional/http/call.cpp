@@ -1,9 +1,14 @@
 #include "http/call.hpp"
 
 #include <algorithm>
+#include <array>
+#include <format>
+#include <mutex>
+#include <new>
 #include <utility>
 
 #include <openssl/sha.h>
+#include <asio/post.hpp>
 
 namespace synod::http_detail {
 namespace {
@@ -12,6 +17,8 @@ namespace {
 // it.
 constexpr Duration kEventsPause = std::chrono::seconds(15);
 constexpr std::uint64_t kEventsBytes = 64u << 10;  // Of the entries of one call.
+// The node's thread translates values up to this size itself.
+constexpr std::size_t kQuickBytesMax = 32u << 10;
 
 absl::StatusOr<std::string> json_of_value(ToJson to_json, const Payload& value) {
   return json::write_text([&](json::Writer& writer) {
@@ -26,142 +33,210 @@ std::uint64_t hash_of_body(const Payload& body) {
   return ByteReader(std::as_bytes(std::span(digest))).u64();
 }
 
+// The payloads of the result share `bytes`.
 template <class Value>
 Value written_by_service(const Payload& bytes) {
   Value value;
-  SYNOD_CHECK(from_bytes(bytes.bytes(), value), "The service wrote it.");
+  ByteReader in(bytes.bytes());
+  FieldReader(in, PayloadSource(bytes)).get(value);
+  SYNOD_CHECK(in.done(), "The service wrote it.");
   return value;
 }
 
 }  // namespace
 
-Call::Call(std::shared_ptr<const Site> site, Route route, Payload body, bool waits)
-    : site_(std::move(site)), route_(std::move(route)), body_(std::move(body)), waits_(waits) {}
+Call::Call(std::shared_ptr<const Site> site, Order order)
+    : site_(std::move(site)), order_(std::move(order)) {}
+
+// --- At the node ---------------------------------------------------------------------------------
 
 void Call::run(ClientService& service, const CallerPtr& caller, Duration within,
-               const QueryObserverPtr& observer, ClientService::Done done) {
-  done_ = std::move(done);
-  caller_ = caller;
+               const QueryObserverPtr& observer, Done done) {
   const auto found = std::ranges::find_if(site_->codecs, [&service](const Codec& codec) {
     return *codec.service_type == typeid(service);
   });
   if (found == site_->codecs.end())
-    return refuse(
-        {Code::kNotImplemented, "synod::http_for() does not name the type of this state"});
-  codec_ = &*found;
-  switch (route_.action) {
-    case Action::kAppend:
-      return append(service, within);
-    case Action::kQuery:
-      return ask(service, within, observer);
-    case Action::kFeed:
-      return follow(service, within);
-  }
+    return done(absl::UnimplementedError("synod::http_for() does not name the type of this state"));
+  if (std::exchange(codec_, &*found) != &*found) value_.reset();
+  if (route().action == Action::kFeed) return follow(service, within, observer, std::move(done));
+  // The service lives only during this run, so it gets a large body in the next one.
+  if (!value_.has_value() && body_bytes() > kQuickBytesMax)
+    return translate(body_bytes(), [this] { read_body(); }, std::move(done));
+  if (!value_.has_value()) read_body();
+  if (!value_.has_value()) return done(Payload());
+  if (route().action == Action::kAppend) return append(service, caller, within, std::move(done));
+  ask(service, caller, within, observer, std::move(done));
 }
 
-// An append without a key belongs to the node's own row, and needs no session.
-void Call::append(ClientService& service, Duration within) {
-  const Payload body = std::exchange(body_, {});
-  std::optional<Payload> entry = read_body(body, codec_->entry);
-  if (!entry.has_value()) return;
-  auto on_outcome = [self = shared_from_this()](absl::StatusOr<Payload> outcome) {
-    self->answer(self->codec_->outcome, std::move(outcome));
-  };
+// The append belongs to the node's own row, and needs no session.
+void Call::append(ClientService& service, const CallerPtr& caller, Duration within, Done done) {
   AppendOptions options;
   options.timeout = within;
-  options.caller = caller_;
-  options.key = route_.key;
-  if (!route_.key.empty()) options.request_hash = hash_of_body(body);
-  service.append(*entry, options, std::move(on_outcome));
+  options.caller = caller;
+  options.key = route().key;
+  options.request_hash = body_hash_;
+  auto on_outcome = [this, self = shared_from_this(),
+                     done = std::move(done)](absl::StatusOr<Payload> outcome) mutable {
+    if (!outcome.ok()) return done(std::move(outcome));
+    const std::size_t bytes = outcome->size();
+    auto respond = [this, value = *std::move(outcome)]() mutable {
+      respond_with(codec_->outcome, std::move(value));
+    };
+    translate(bytes, std::move(respond), std::move(done));
+  };
+  service.append(*value_, options, std::move(on_outcome));
 }
 
-void Call::ask(ClientService& service, Duration within, const QueryObserverPtr& observer) {
-  if (!codec_->answers_queries) return refuse({Code::kNotFound, "this state answers no queries"});
-  if (body_.size() == 0) {
-    route_.media = codec_->query != nullptr ? Media::kJson : Media::kBytes;
-    if (codec_->query != nullptr) body_ = Payload::copy_of("{}");
-  }
-  const std::optional<Payload> query = read_body(body_, codec_->query);
-  if (!query.has_value()) return;
-  ReadOptions options(route_.is_stale || waits_ ? kStale : kLinearizable);
+void Call::ask(ClientService& service, const CallerPtr& caller, Duration within,
+               const QueryObserverPtr& observer, Done done) {
+  ReadOptions options(route().is_stale || waits ? kStale : kLinearizable);
   options.timeout = within;
-  if (waits_)
-    return service.ask_observed(*query, options, false, caller_, observer, std::move(done_));
+  if (waits)
+    return service.ask_observed(*value_, options, false, caller, observer, std::move(done));
   report_.position.cluster = service.cluster();
-  service.ask_observed(*query, options, true, caller_, shared_from_this(),
-                       [self = shared_from_this()](absl::StatusOr<Payload> bytes) {
-                         if (!bytes.ok()) return self->done_(std::move(bytes));
-                         auto answer = written_by_service<WithRound<Payload>>(*bytes);
-                         self->report_.position.round = answer.round;
-                         self->answer(self->codec_->answer, std::move(answer.value));
-                       });
+  auto on_answer = [this, self = shared_from_this(),
+                    done = std::move(done)](absl::StatusOr<Payload> bytes) mutable {
+    if (!bytes.ok()) return done(std::move(bytes));
+    auto answer = written_by_service<WithRound<Payload>>(*bytes);
+    report_.position.round = answer.round;
+    auto respond = [this, value = std::move(answer.value)]() mutable {
+      respond_with(codec_->answer, std::move(value));
+    };
+    translate(bytes->size(), std::move(respond), std::move(done));
+  };
+  service.ask_observed(*value_, options, true, caller, observer, std::move(on_answer));
 }
 
-void Call::follow(ClientService& service, Duration within) {
+void Call::follow(ClientService& service, Duration within, const QueryObserverPtr& observer,
+                  Done done) {
+  const FeedPosition& after = route().after;
   const ClusterId own = service.cluster();
-  report_.position = {route_.after.round, own != ClusterId() ? own : route_.after.cluster};
-  service.follow(
-      route_.after.round,
-      {waits_ ? kEventsPause : Duration::zero(), kEventsBytes, within, route_.after.cluster},
-      [self = shared_from_this()](absl::StatusOr<Payload> bytes) {
-        if (!bytes.ok()) return self->done_(std::move(bytes));
-        self->answer_with_events(written_by_service<FeedPage<Payload>>(*bytes));
-      });
+  report_.position = {after.round, own != ClusterId() ? own : after.cluster};
+  auto on_page = [this, self = shared_from_this(),
+                  done = std::move(done)](absl::StatusOr<Payload> page) mutable {
+    if (!page.ok()) return done(std::move(page));
+    auto respond = [this, bytes = *page] {
+      respond_with_events(written_by_service<FeedPage<Payload>>(bytes));
+    };
+    translate(page->size(), std::move(respond), std::move(done));
+  };
+  service.follow(after.round,
+                 {waits ? kEventsPause : Duration::zero(), kEventsBytes, within, after.cluster},
+                 observer, std::move(on_page));
 }
 
-std::optional<Payload> Call::read_body(const Payload& body, FromJson from_json) {
-  if ((route_.media == Media::kJson) != (from_json != nullptr)) {
-    refuse({Code::kUnsupportedMediaType,
-            "this body must be " + std::string(from_json != nullptr ? kJsonType : kBytesType)});
-    return std::nullopt;
+// The request stays in progress meanwhile, so the port's limits cover the work that waits. Any
+// service's `done` may run on the port's strand.
+void Call::translate(std::size_t bytes, absl::AnyInvocable<void()> work, Done done) {
+  auto guarded = [self = shared_from_this(), work = std::move(work)]() mutable {
+    try {
+      work();
+    } catch (const std::bad_alloc&) {
+      self->report_failure("the node has no memory for this request");
+    }
+  };
+  const std::shared_ptr<JobPool> pool =
+      bytes > kQuickBytesMax ? site_->translators.lock() : nullptr;
+  if (pool == nullptr) {
+    guarded();
+    return done(Payload());
   }
-  if (from_json == nullptr) return body;
+  const auto task = std::make_shared<absl::AnyInvocable<void()>>(
+      [guarded = std::move(guarded), done = std::move(done), port = order_.port]() mutable {
+        guarded();
+        asio::post(port, [done = std::move(done)]() mutable { done(Payload()); });
+      });
+  const auto job = [task, once = std::make_shared<std::once_flag>()] {
+    std::call_once(*once, *task);
+  };
+  pool->add(job);
+  if (!pool->staff().ok()) job();  // The system has no thread to spare.
+}
+
+// --- Translations, on any thread -----------------------------------------------------------------
+
+void Call::read_body() {
+  const bool is_query = route().action == Action::kQuery;
+  if (is_query && !codec_->answers_queries) {
+    report_.problem = {Code::kNotFound, "this state answers no queries"};
+    return;
+  }
+  const FromJson from_json = is_query ? codec_->query : codec_->entry;
+  const bool is_blank = is_query && body_bytes() == 0;
+  if (!is_blank && (route().media == Media::kJson) != (from_json != nullptr)) {
+    report_.problem = {
+        Code::kUnsupportedMediaType,
+        "this body must be " + std::string(from_json != nullptr ? kJsonType : kBytesType)};
+    return;
+  }
+  if (!route().key.empty()) body_hash_ = hash_of_body(order_.body);
+  if (from_json == nullptr) {
+    value_ = order_.body;
+    return;
+  }
   Bytes bytes;
   const std::optional<json::Mistake> mistake =
-      json::read_text(body.text(), [&](json::Reader& reader) { from_json(reader, bytes); });
-  if (!mistake.has_value()) return Payload::copy_of(bytes);
-  refuse({Code::kBadRequest, mistake->sentence(), Fate::kDidNotHappen, AppendErrorKind::kInvalid,
-          mistake->path});
-  return std::nullopt;
+      json::read_text(is_blank ? "{}" : order_.body.text(),
+                      [&](json::Reader& reader) { from_json(reader, bytes); });
+  if (mistake.has_value()) {
+    report_.problem = {Code::kBadRequest, mistake->sentence(), Fate::kDidNotHappen,
+                       AppendErrorKind::kInvalid, mistake->path};
+  } else {
+    value_ = Payload::of(std::move(bytes));
+  }
 }
 
-void Call::answer(ToJson to_json, absl::StatusOr<Payload> value) {
-  if (to_json == nullptr) report_.media = Media::kBytes;
-  if (!value.ok() || to_json == nullptr) return done_(std::move(value));
-  absl::StatusOr<std::string> text = json_of_value(to_json, *value);
-  if (text.ok()) return done_(Payload::copy_of(*text += '\n'));
-  refuse({Code::kInternalError, std::string(text.status().message()),
-          route_.action == Action::kAppend ? Fate::kHappened : Fate::kDidNotHappen});
+void Call::respond_with(ToJson to_json, Payload value) {
+  absl::StatusOr<std::string> text = std::string();
+  if (to_json != nullptr) text = json_of_value(to_json, std::exchange(value, {}));
+  if (!text.ok()) return report_failure(std::string(text.status().message()));
+  if (std::max(text->size(), value.size()) > order_.answer_bytes_max) {
+    return report_failure(
+        std::format("the response would have more than {} bytes: ask for less, or raise "
+                    "ClientPortOptions::unsent_bytes_max",
+                    order_.answer_bytes_max));
+  }
+  const std::string headers = route().action == Action::kQuery
+                                  ? "Synod-Position: " + to_string(report_.position) + "\r\n"
+                                  : "";
+  report_.response = to_json != nullptr
+                         ? order_.envelope.with(Code::kOk, kJsonType, *text += '\n', headers)
+                         : order_.envelope.with(Code::kOk, kBytesType, value.text(), headers);
 }
 
 // The events end before an entry that has no JSON, so the next call fails with its round.
-void Call::answer_with_events(const FeedPage<Payload>& page) {
+void Call::respond_with_events(const FeedPage<Payload>& page) {
   std::string events;
   const auto put_id = [this, &events](RoundNum round) {
     report_.position.round = round;
     events.append("id: ").append(to_string(report_.position)).append("\n");
   };
+  RoundNum through = page.through;
   for (const Followed<Payload>& each : page.entries) {
     const absl::StatusOr<std::string> text = json_of_value(codec_->followed, each.entry);
-    if (!text.ok() && !events.empty()) return done_(Payload::copy_of(events));
+    if (!text.ok() && events.empty()) {
+      return report_failure("the entry of round " + to_string(each.round) + ": " +
+                            std::string(text.status().message()));
+    }
     if (!text.ok()) {
-      return refuse({Code::kInternalError, "the entry of round " + to_string(each.round) + ": " +
-                                               std::string(text.status().message())});
+      through = report_.position.round;
+      break;
     }
     put_id(each.round);
     events.append("data: ").append(*text).append("\n\n");
   }
   // An id without data makes no event, but a client resumes from it.
-  if (events.empty() || page.through != report_.position.round) {
-    put_id(page.through);
+  if (events.empty() || through != report_.position.round) {
+    put_id(through);
     events += '\n';
   }
-  done_(Payload::copy_of(events));
+  report_.response = order_.envelope.with_events(events);
 }
 
-void Call::refuse(Problem problem) {
-  report_.problem = std::move(problem);
-  done_(absl::AbortedError("the call has a report"));
+void Call::report_failure(std::string why) {
+  const bool has_appended = route().action == Action::kAppend && value_.has_value();
+  report_.problem = {Code::kInternalError, std::move(why),
+                     has_appended ? Fate::kHappened : Fate::kDidNotHappen};
 }
 
 }  // namespace synod::http_detail

@@ -1,15 +1,17 @@
 // The work of one request at its node: from JSON to the state's types, and back.
 #pragma once
 
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include <synod/asio_runtime.hpp>
 #include <synod/http/detail/http_codec.hpp>
 
+#include "host/job_pool.hpp"
 #include "http/problem.hpp"
+#include "http/response.hpp"
 #include "http/route.hpp"
 #include "requests/errand.hpp"
 
@@ -20,57 +22,61 @@ struct Site {
   HttpOptions options;
   std::vector<Codec> codecs;
   std::size_t body_bytes_max = 0;
+  std::weak_ptr<JobPool> translators;  // No job may own the pool that runs it.
 };
 
-// Its result is the body of the response. Only the node's strand uses it between run() and the
-// result, except for abandon().
-class Call final : public client_detail::Errand,
-                   public QueryObserver,
-                   public std::enable_shared_from_this<Call> {
+// The port may run it several times, one after the other. If a run ends without an error, the
+// report says what it has brought. Large values are translated on the site's own threads.
+class Call final : public client_detail::Errand, public std::enable_shared_from_this<Call> {
  public:
-  // What the port needs beside the result.
+  struct Order {
+    Route route;
+    Envelope envelope;
+    Payload body;
+    std::size_t answer_bytes_max = 0;  // Of a response's body.
+    Strand port;
+  };
+  // With neither a problem nor a response, the run has only read the body, and another must follow.
   struct Report {
-    std::optional<Problem> problem;  // It replaces the error.
-    Media media = Media::kJson;
+    std::optional<Problem> problem;
+    Bytes response;         // For the feed, it has only the events.
     FeedPosition position;  // Of the answer to a query, or at the end of the events.
   };
 
-  // A call for the feed that `waits` does so for an entry. One for a query waits until the state is
-  // ready, and brings no answer, as a WaitRequest does.
-  Call(std::shared_ptr<const Site> site, Route route, Payload body, bool waits);
+  Call(std::shared_ptr<const Site> site, Order order);
 
   void run(ClientService& service, const CallerPtr& caller, Duration within,
            const QueryObserverPtr& observer, ClientService::Done done) override;
-  // The client has gone. Any thread may call this.
-  void abandon() { is_abandoned_ = true; }
-  [[nodiscard]] const Route& route() const { return route_; }
-  [[nodiscard]] const Payload& body() const { return body_; }  // Of a query.
-  [[nodiscard]] bool waits() const { return waits_; }
-  [[nodiscard]] const Report& report() const { return report_; }
+  [[nodiscard]] const Route& route() const { return order_.route; }
+  [[nodiscard]] std::size_t body_bytes() const { return order_.body.size(); }
+  [[nodiscard]] Report take_report() { return std::exchange(report_, {}); }
 
-  [[nodiscard]] bool on_enter() override { return !is_abandoned_; }
-  void on_return() override {}
-  [[nodiscard]] QueryWait waiting() const override { return QueryWait::kNever; }
+  // A run for the feed then waits for an entry. One for a query waits until the state is ready, and
+  // brings no answer, as a WaitRequest does. Change it only between runs.
+  bool waits = false;
 
  private:
-  void append(ClientService& service, Duration within);
-  void ask(ClientService& service, Duration within, const QueryObserverPtr& observer);
-  void follow(ClientService& service, Duration within);
-  // Returns the bytes of the body's value. If it returns none, it has refused the request.
-  [[nodiscard]] std::optional<Payload> read_body(const Payload& body, FromJson from_json);
-  void answer(ToJson to_json, absl::StatusOr<Payload> value);
-  void answer_with_events(const FeedPage<Payload>& page);
-  void refuse(Problem problem);
+  using Done = ClientService::Done;
 
-  std::shared_ptr<const Site> site_;
-  Route route_;
-  CallerPtr caller_;
-  Payload body_;
-  bool waits_;
+  void append(ClientService& service, const CallerPtr& caller, Duration within, Done done);
+  void ask(ClientService& service, const CallerPtr& caller, Duration within,
+           const QueryObserverPtr& observer, Done done);
+  void follow(ClientService& service, Duration within, const QueryObserverPtr& observer, Done done);
+  // Does `work` for a value of this size, and then ends the run.
+  void translate(std::size_t bytes, absl::AnyInvocable<void()> work, Done done);
+  // Sets `value_`, or reports a problem.
+  void read_body();
+  // Every outcome and every answer becomes a response here.
+  void respond_with(ToJson to_json, Payload value);
+  void respond_with_events(const FeedPage<Payload>& page);
+  void report_failure(std::string why);
+
+  const std::shared_ptr<const Site> site_;
+  const Order order_;
   const Codec* codec_ = nullptr;
-  ClientService::Done done_;
+  std::optional<Payload> value_;  // The bytes of the body's value, by `codec_`.
+  std::uint64_t body_hash_ = 0;   // Only with a key.
   Report report_;
-  std::atomic<bool> is_abandoned_ = false;
 };
 
 }  // namespace synod::http_detail

@@ -1,5 +1,6 @@
 #include "http/http_dialogue.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <synod/fields.hpp>
@@ -29,11 +30,13 @@ bool is_passing(Code code) {
 
 }  // namespace
 
-// A response to HEAD must have no body, so none may follow it on the connection.
 Envelope envelope_for(const HttpRequest& request, const HttpOptions& options) {
   const bool is_foreign = refusal_of_origin(request, options.origins).has_value();
-  return {request.keeps_alive && request.method != "HEAD",
-          is_foreign ? std::nullopt : request.origin};
+  return {.keeps_alive = request.keeps_alive,
+          .origin = is_foreign ? std::nullopt : request.origin,
+          .may_be_repeat = !request.has_head || request.idempotency_key.has_value(),
+          .omits_body = request.method == "HEAD",
+          .knows_chunks = !request.is_old};
 }
 
 HttpDialogue::HttpDialogue(std::shared_ptr<const Site> site, client_detail::Seat& seat)
@@ -42,16 +45,26 @@ HttpDialogue::HttpDialogue(std::shared_ptr<const Site> site, client_detail::Seat
       link_(seat.client_link()),
       reader_(std::in_place, site_->body_bytes_max) {}
 
-HttpDialogue::~HttpDialogue() {
-  if (call_ != nullptr) call_->abandon();
-}
-
 // --- Requests ------------------------------------------------------------------------------------
 
 void HttpDialogue::on_bytes(std::span<const std::byte> bytes) {
-  if (!reader_.has_value()) return;
-  reader_->add({reinterpret_cast<const char*>(bytes.data()), bytes.size()});
-  if (phase_ == Phase::kReading) read();
+  if (reader_.has_value()) {
+    reader_->add({reinterpret_cast<const char*>(bytes.data()), bytes.size()});
+    if (phase_ == Phase::kReading) read();
+  }
+  if (!link_.has_input()) on_end_of_input();
+}
+
+// A client that has only closed its side looks like one that has gone. So its requests get their
+// responses (RFC 9112, section 9.6), but none waits for news.
+void HttpDialogue::on_end_of_input() {
+  if (phase_ == Phase::kReading) {
+    phase_ = Phase::kEnding;
+    link_.finish_writing();
+  } else if (only_waits()) {
+    refuse_and_end(
+        {Code::kBadRequest, "a request waits only while its client keeps its side open"});
+  }
 }
 
 bool HttpDialogue::wants_bytes() {
@@ -64,10 +77,10 @@ void HttpDialogue::read() {
   const RequestReader::Progress progress = reader_->read();
   if (progress == RequestReader::Progress::kComplete) return serve(reader_->take());
   if (progress == RequestReader::Progress::kRefused) {
-    envelope_ = {false, envelope_for(reader_->request(), site_->options).origin};
-    return refuse(reader_->refusal());
+    envelope_ = envelope_for(reader_->request(), site_->options);
+    return refuse_and_end(reader_->refusal());
   }
-  if (!timer_.has_value()) start_timer();
+  if (!timer_.has_value() && reader_->held_bytes() > 0) start_timer();
   if (progress == RequestReader::Progress::kInBody && reader_->request().expects_continue &&
       !std::exchange(has_continued_, true))
     link_.send(bytes_of("HTTP/1.1 100 Continue\r\n\r\n"));
@@ -78,14 +91,16 @@ void HttpDialogue::serve(const HttpRequest& request) {
   timer_.reset();
   has_continued_ = false;
   envelope_ = envelope_for(request, site_->options);
+  if (const auto nameless = refusal_of_address(request)) return refuse_and_end(*nameless);
   if (const auto foreign = refusal_of_origin(request, site_->options.origins))
     return refuse(*foreign);
   if (request.method == "OPTIONS") return respond(envelope_.for_preflight());
   if (const auto refusal = refusal_of_caller(request)) return refuse(*refusal);
   std::variant<Route, Problem> route = route_of(request, seat_.serves_groups());
   if (const auto* const problem = std::get_if<Problem>(&route)) return refuse(*problem);
-  deadline_ = std::chrono::steady_clock::now() + std::get<Route>(route).timeout;
-  submit(std::get<Route>(std::move(route)), Payload::copy_of(request.body), false);
+  const Duration timeout = std::get<Route>(route).timeout;
+  deadline_ = std::chrono::steady_clock::now() + timeout;
+  submit(call_for(std::get<Route>(std::move(route)), Payload::copy_of(request.body)), timeout);
 }
 
 // A proxy may send the requests of several users over one connection, so each has its password.
@@ -103,36 +118,49 @@ std::optional<Problem> HttpDialogue::refusal_of_caller(const HttpRequest& reques
   return Problem{Code::kUnauthorized, "the user name or the password is wrong"};
 }
 
-void HttpDialogue::submit(Route route, Payload body, bool waits) {
+std::shared_ptr<Call> HttpDialogue::call_for(Route route, Payload body) const {
+  return std::make_shared<Call>(
+      site_, Call::Order{std::move(route), envelope_, std::move(body), seat_.answer_bytes_max(),
+                         link_.stream().get_executor()});
+}
+
+void HttpDialogue::submit(std::shared_ptr<Call> call, Duration within) {
+  const Route& route = call->route();
   client_detail::Request request;
   // The group's own state decodes the JSON, so any kind will do.
   if (route.group != 0)
     request.name = seat_.cluster_name() + '/' + std::to_string(route.group) + ":*";
-  request.within = route.timeout;
+  request.within = std::max(within, Duration(1));  // Zero is the node's default.
   if (route.action == Action::kAppend) {
     request.what.emplace<client_detail::AppendMessage>().entry.is_first = true;
   } else if (route.action == Action::kFeed) {
     request.what = client_detail::FollowRequest();
-  } else if (waits) {
+  } else if (call->waits) {
     request.what = client_detail::WaitRequest();
   } else {
     request.what = client_detail::AskRequest();
   }
-  const std::size_t bytes = std::max<std::size_t>(body.size(), 1);
-  call_ = std::make_shared<Call>(site_, std::move(route), std::move(body), waits);
-  request.errand = call_;
+  const std::size_t bytes = std::max<std::size_t>(call->body_bytes(), 1);
+  request.errand = call_ = std::move(call);
   phase_ = Phase::kCalling;
   seat_.submit(std::move(request), bytes);
 }
 
 // A query that the state is not ready for waits and asks in turn, as that of a native client does.
-// So it holds nothing of the port's limits while it waits, and its answer is subject to them.
-bool HttpDialogue::pursue(const Call& query) {
-  Route route = query.route();
-  route.timeout = std::chrono::ceil<Duration>(deadline_ - std::chrono::steady_clock::now());
-  if (route.timeout < std::chrono::milliseconds(1)) return false;
-  submit(std::move(route), query.body(), !query.waits());
+// So it holds nothing of the port's limits while it waits. A wait reads only the node's own state,
+// so it is short, and never has the last word: the query after it fails if the node is cut off.
+bool HttpDialogue::pursue(const std::shared_ptr<Call>& query) {
+  constexpr Duration kStepMax = std::chrono::seconds(5);
+  constexpr Duration kLastReadMax = std::chrono::seconds(1);
+  const Duration left = time_left();
+  if (!query->waits && (left <= Duration::zero() || !link_.has_input())) return false;
+  query->waits = !query->waits;
+  submit(query, std::min(query->waits ? left : std::max(left, kLastReadMax), kStepMax));
   return true;
+}
+
+Duration HttpDialogue::time_left() const {
+  return std::chrono::ceil<Duration>(deadline_ - std::chrono::steady_clock::now());
 }
 
 // --- Responses -----------------------------------------------------------------------------------
@@ -140,31 +168,37 @@ bool HttpDialogue::pursue(const Call& query) {
 void HttpDialogue::on_answer(absl::StatusOr<Payload> result,
                              const client_detail::ClientRouter::Postscript* postscript) {
   const std::shared_ptr<Call> call = std::move(call_);
-  if (result.ok()) return answer(*call, *result);
-  if (call->report().problem.has_value()) return refuse(*call->report().problem);
+  if (call == nullptr) return;
+  if (result.ok()) {
+    Call::Report report = call->take_report();
+    if (report.problem.has_value()) return refuse(*report.problem);
+    if (report.response.empty()) return submit(call, time_left());
+    return answer(call->route(), std::move(report));
+  }
   Problem problem = problem_of(result.status());
-  if (problem.lacks_readiness && pursue(*call)) return;
+  if (problem.lacks_readiness && pursue(call)) return;
   if (postscript != nullptr) add_hint(postscript->hint, problem);
-  // An earlier request with the same key may have taken effect.
-  if (!call->route().key.empty() && problem.fate == Fate::kDidNotHappen)
-    problem.fate = Fate::kUnknown;
   // A browser gives a feed up for good after any status but 200, and reconnects after its end.
-  if (call->route().resumes && is_passing(problem.code)) begin_events(call->route());
+  if (call->route().resumes && is_passing(problem.code) && !envelope_.omits_body)
+    begin_events(call->route());
   refuse(problem);
 }
 
-void HttpDialogue::answer(const Call& call, const Payload& body) {
-  const Call::Report& report = call.report();
-  if (call.route().action == Action::kFeed) {
-    begin_events(call.route());
-    feed_->after = report.position;
-    phase_ = Phase::kStreaming;
-    return link_.send(bytes_of(body.text()));
-  }
-  const bool is_query = call.route().action == Action::kQuery;
-  respond(envelope_.with(Code::kOk, report.media == Media::kJson ? kJsonType : kBytesType,
-                         body.text(),
-                         is_query ? "Synod-Position: " + to_string(report.position) + "\r\n" : ""));
+void HttpDialogue::on_displaced(const std::string& why) {
+  if (call_ == nullptr) return;
+  refuse_and_end({Code::kUnavailable, why,
+                  call_->route().action == Action::kAppend ? Fate::kUnknown : Fate::kDidNotHappen,
+                  AppendErrorKind::kOverloaded});
+}
+
+void HttpDialogue::answer(const Route& route, Call::Report report) {
+  if (route.action != Action::kFeed) return respond(std::move(report.response));
+  envelope_.keeps_alive = false;
+  if (envelope_.omits_body) return respond(envelope_.for_events());
+  begin_events(route);
+  feed_->after = report.position;
+  phase_ = Phase::kStreaming;
+  link_.send(std::move(report.response));
 }
 
 void HttpDialogue::begin_events(const Route& route) {
@@ -177,7 +211,13 @@ void HttpDialogue::begin_events(const Route& route) {
 void HttpDialogue::refuse(const Problem& problem) {
   if (!feed_.has_value()) return respond(envelope_.with(problem));
   envelope_.keeps_alive = false;
-  respond(bytes_of("event: problem\ndata: " + json_of(problem) + "\n\n"));
+  respond(envelope_.with_last_event(problem, feed_->after));
+}
+
+void HttpDialogue::refuse_and_end(const Problem& problem) {
+  call_.reset();
+  envelope_.keeps_alive = false;
+  refuse(problem);
 }
 
 void HttpDialogue::respond(Bytes response) {
@@ -194,14 +234,16 @@ void HttpDialogue::respond(Bytes response) {
 void HttpDialogue::on_drained() {
   if (phase_ == Phase::kStreaming) {
     seat_.end_request();  // A full port closes the connection whose last request is the oldest.
-    return submit(*feed_, {}, true);
-  }
-  if (phase_ == Phase::kEnding) {
+    std::shared_ptr<Call> call = call_for(*feed_, {});
+    call->waits = true;
+    submit(std::move(call), feed_->timeout);
+    if (link_.has_input()) return;
+  } else if (phase_ == Phase::kEnding) {
     link_.finish_writing();
     start_timer();
   } else if (phase_ == Phase::kAnswering) {
     phase_ = Phase::kReading;
-    if (reader_->held_bytes() == 0) return;  // Then the link is reading.
+    if (reader_->held_bytes() == 0 && link_.has_input()) return;  // Then the link is reading.
     read();
   } else {
     return;
@@ -222,8 +264,9 @@ void HttpDialogue::start_timer() {
 
 void HttpDialogue::on_time_out() {
   if (phase_ == Phase::kEnding) return seat_.leave();
-  envelope_ = {};
-  refuse({Code::kRequestTimeout, "the request did not arrive within HttpOptions::request_timeout"});
+  envelope_ = envelope_for(reader_->request(), site_->options);
+  refuse_and_end(
+      {Code::kRequestTimeout, "the request did not arrive within HttpOptions::request_timeout"});
 }
 
 }  // namespace synod::http_detail

@@ -20,15 +20,13 @@ class HttpDialogue final : public client_detail::Dialogue,
                            public std::enable_shared_from_this<HttpDialogue> {
  public:
   HttpDialogue(std::shared_ptr<const Site> site, client_detail::Seat& seat);
-  ~HttpDialogue() override;
-  HttpDialogue(const HttpDialogue&) = delete;
-  HttpDialogue& operator=(const HttpDialogue&) = delete;
 
   void on_bytes(std::span<const std::byte> bytes) override;
   [[nodiscard]] bool wants_bytes() override;
-  [[nodiscard]] bool only_waits() const override { return call_ != nullptr && call_->waits(); }
+  [[nodiscard]] bool only_waits() const override { return call_ != nullptr && call_->waits; }
   void on_answer(absl::StatusOr<Payload> result,
                  const client_detail::ClientRouter::Postscript* postscript) override;
+  void on_displaced(const std::string& why) override;
   void on_drained() override;
 
  private:
@@ -43,13 +41,18 @@ class HttpDialogue final : public client_detail::Dialogue,
   void read();
   void serve(const HttpRequest& request);
   [[nodiscard]] std::optional<Problem> refusal_of_caller(const HttpRequest& request);
-  void submit(Route route, Payload body, bool waits);
-  // Returns false if the time of the query is over.
-  [[nodiscard]] bool pursue(const Call& query);
-  void answer(const Call& call, const Payload& body);
+  void on_end_of_input();
+  [[nodiscard]] std::shared_ptr<Call> call_for(Route route, Payload body) const;
+  void submit(std::shared_ptr<Call> call, Duration within);
+  // Returns false if the query has had its last answer.
+  [[nodiscard]] bool pursue(const std::shared_ptr<Call>& query);
+  [[nodiscard]] Duration time_left() const;
+  void answer(const Route& route, Call::Report report);
   // It does nothing if they have begun.
   void begin_events(const Route& route);
   void refuse(const Problem& problem);
+  // The port's answer to the current request, if one still comes, is ignored.
+  void refuse_and_end(const Problem& problem);
   void respond(Bytes response);
   void start_timer();
   void on_time_out();

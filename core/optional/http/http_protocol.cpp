@@ -20,7 +20,9 @@ struct Introduction {
 
 class HttpProtocol final : public client_detail::PortProtocol {
  public:
-  explicit HttpProtocol(Site site) : site_(std::make_shared<const Site>(std::move(site))) {}
+  HttpProtocol(const HttpOptions& options, const std::vector<Codec>& codecs,
+               std::size_t body_bytes_max)
+      : site_(std::make_shared<const Site>(Site{options, codecs, body_bytes_max, translators_})) {}
 
   [[nodiscard]] std::shared_ptr<client_detail::Dialogue> begin(client_detail::Seat& seat) override {
     return std::make_shared<HttpDialogue>(site_, seat);
@@ -46,14 +48,21 @@ class HttpProtocol final : public client_detail::PortProtocol {
   [[nodiscard]] Bytes denial(std::span<const std::byte> input,
                              const std::string& why) const override {
     const Introduction first(input);
-    const Envelope envelope{false, envelope_for(first.reader.request(), site_->options).origin};
+    Envelope envelope = envelope_for(first.reader.request(), site_->options);
+    envelope.keeps_alive = false;
     if (first.progress == RequestReader::Progress::kRefused)
       return envelope.with(first.reader.refusal());
     if (first.reader.request().method == "OPTIONS") return envelope.for_preflight();
     return envelope.with({input.empty() ? Code::kForbidden : Code::kUnauthorized, why});
   }
+  [[nodiscard]] Bytes apology(const std::string& why) const override {
+    return Envelope().with({Code::kUnavailable, why, Fate::kUnknown, AppendErrorKind::kOverloaded});
+  }
 
  private:
+  // Each translation takes some times the size of its value, so few run at once.
+  std::shared_ptr<JobPool> translators_ =
+      std::make_shared<JobPool>(JobPool::Size{.jobs_max = 2, .threads_max = 2});
   std::shared_ptr<const Site> site_;
 };
 
@@ -62,7 +71,7 @@ class HttpProtocol final : public client_detail::PortProtocol {
 HttpOptions with_codecs(HttpOptions options, std::vector<Codec> codecs) {
   options.protocol = [codecs = std::move(codecs)](const HttpOptions& chosen,
                                                   std::uint32_t request_bytes_max) {
-    return std::make_shared<HttpProtocol>(Site{chosen, codecs, request_bytes_max});
+    return std::make_shared<HttpProtocol>(chosen, codecs, request_bytes_max);
   };
   return options;
 }

@@ -46,7 +46,8 @@ struct Problem {
   std::optional<AppendErrorKind> kind = std::nullopt;
   std::optional<std::string> path = std::nullopt;  // Of a wrong field.
   std::vector<NodeId> machines = {};               // That run the group.
-  bool lacks_readiness = false;  // The node works, but its state is not ready for the query.
+  bool lacks_readiness = false;   // The node works, but its state is not ready for the query.
+  std::string_view allowed = {};  // The methods of the route, for the status 405.
 };
 
 // Requires: `status` is an error.

@@ -33,16 +33,24 @@ class RequestReader::Parser final : public http::basic_parser<true> {
   void on_request_impl(http::verb /*verb*/, Text method, Text target, int version,
                        Error& /*error*/) override {
     request.method = std::string(method);
+    request.is_old = version < 11;
+    const std::size_t scheme = target.find("://");
+    if (scheme != Text::npos && (beast::iequals(target.substr(0, scheme), "http") ||
+                                 beast::iequals(target.substr(0, scheme), "https"))) {
+      target.remove_prefix(scheme + 3);
+      request.authority = std::string(target.substr(0, target.find_first_of("/?")));
+      target.remove_prefix(request.authority->size());
+    }
     request.target = std::string(target);
-    is_old_ = version < 11;
   }
   // A proxy may read a repeated header, or an unknown encoding, in another way. It would then take
   // a part of one request for the next.
   void on_field_impl(http::field field, Text name, Text value, Error& error) override {
-    if (has_head_) return;  // A trailer has no say.
+    if (request.has_head) return;  // A trailer has no say.
     if (field == http::field::expect)
-      request.expects_continue = !is_old_ && beast::iequals(value, "100-continue");
-    if (field == http::field::transfer_encoding && (is_old_ || !beast::iequals(value, "chunked")))
+      request.expects_continue = !request.is_old && beast::iequals(value, "100-continue");
+    if (field == http::field::transfer_encoding &&
+        (request.is_old || !beast::iequals(value, "chunked")))
       error = http::error::bad_transfer_encoding;
     std::optional<std::string>* const kept = place_of(field, name);
     if (kept == nullptr) return;
@@ -75,7 +83,7 @@ class RequestReader::Parser final : public http::basic_parser<true> {
     return beast::iequals(name, "Last-Event-ID") ? &request.last_event_id : nullptr;
   }
   void on_header_impl(Error& /*error*/) override {
-    has_head_ = true;
+    request.has_head = true;
     request.keeps_alive = keep_alive();
   }
   std::size_t on_body_impl(Text part, Error& /*error*/) override {
@@ -94,8 +102,6 @@ class RequestReader::Parser final : public http::basic_parser<true> {
   void on_finish_impl(Error& /*error*/) override {}
 
   std::optional<std::string> framing_;  // The one header that says where the body ends.
-  bool is_old_ = false;                 // The request is of HTTP/1.0.
-  bool has_head_ = false;
 };
 
 RequestReader::RequestReader(std::size_t body_bytes_max)
@@ -108,6 +114,12 @@ const HttpRequest& RequestReader::request() const { return parser_->request; }
 RequestReader::Progress RequestReader::read() {
   beast::error_code error;
   std::size_t used = 0;
+  // Some clients send an empty line after a body (RFC 9112, section 2.2).
+  if (parsed_bytes_ == 0) {
+    while (input_.compare(used, 2, "\r\n") == 0) used += 2;
+    input_.erase(0, std::exchange(used, 0));
+    if (input_ == "\r") return Progress::kInHead;
+  }
   bool is_head_long = false;
   while (!error && !is_head_long && used < input_.size() && !parser_->is_done()) {
     const bool is_in_head = !parser_->is_header_done();

@@ -18,7 +18,8 @@ inline constexpr std::size_t kHeadBytesMax = 16u << 10;
 // A request, with the headers that the port reads.
 struct HttpRequest {
   std::string method;
-  std::string target;
+  std::string target;                    // The path and the query.
+  std::optional<std::string> authority;  // Of an absolute target. It overrides `host`.
   std::optional<std::string> host;
   std::optional<std::string> origin;
   std::optional<std::string> authorization;
@@ -26,6 +27,8 @@ struct HttpRequest {
   std::optional<std::string> content_encoding;
   std::optional<std::string> idempotency_key;
   std::optional<std::string> last_event_id;
+  bool is_old = false;    // It is of HTTP/1.0.
+  bool has_head = false;  // All its headers have come.
   bool keeps_alive = false;
   bool expects_continue = false;
   std::string body;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include <absl/strings/ascii.h>
 #include <absl/strings/escaping.h>
 #include <absl/strings/match.h>
 #include <absl/time/time.h>
@@ -32,6 +33,15 @@ std::string_view take_until(std::string_view& rest, char separator) {
   const std::string_view first = rest.substr(0, rest.find(separator));
   rest.remove_prefix(std::min(rest.size(), first.size() + 1));
   return first;
+}
+
+bool is_get_or_head(const HttpRequest& request) {
+  return request.method == "GET" || request.method == "HEAD";
+}
+
+std::string_view methods_of(Action action) {
+  if (action == Action::kAppend) return "POST, OPTIONS";
+  return action == Action::kFeed ? "GET, HEAD, OPTIONS" : "GET, HEAD, POST, OPTIONS";
 }
 
 std::optional<Problem> read_path(std::string_view path, bool serves_groups, Route& route) {
@@ -111,11 +121,12 @@ std::variant<Route, Problem> route_of(const HttpRequest& request, bool serves_gr
   std::string_view rest = request.target;
   if (auto problem = read_path(take_until(rest, '?'), serves_groups, route)) return *problem;
   const bool fits = (request.method == "POST" && route.action != Action::kFeed) ||
-                    (request.method == "GET" && route.action != Action::kAppend);
+                    (is_get_or_head(request) && route.action != Action::kAppend);
   if (!fits) {
-    return Problem{Code::kMethodNotAllowed, route.action == Action::kFeed
-                                                ? "use GET for this route"
-                                                : "use POST for this route"};
+    return Problem{.code = Code::kMethodNotAllowed,
+                   .detail = route.action == Action::kFeed ? "use GET for this route"
+                                                           : "use POST for this route",
+                   .allowed = methods_of(route.action)};
   }
   while (!rest.empty()) {
     std::string_view value = take_until(rest, '&');
@@ -131,6 +142,17 @@ std::variant<Route, Problem> route_of(const HttpRequest& request, bool serves_gr
   return route;
 }
 
+std::optional<Problem> refusal_of_address(const HttpRequest& request) {
+  const auto is_of_host = [](char each) {
+    return absl::ascii_isalnum(static_cast<unsigned char>(each)) ||
+           std::string_view("-._~!$&'()*+,;=%:[]").contains(each);
+  };
+  if ((request.host.has_value() || request.is_old) &&
+      std::ranges::all_of(request.host.value_or("") + request.authority.value_or(""), is_of_host))
+    return std::nullopt;
+  return Problem{Code::kBadRequest, "the request must name a valid host in the header Host"};
+}
+
 // The port serves no pages, so a page that seems to have the port's own origin is foreign too.
 std::optional<Problem> refusal_of_origin(const HttpRequest& request,
                                          std::span<const std::string> origins) {
@@ -142,9 +164,11 @@ std::optional<Problem> refusal_of_origin(const HttpRequest& request,
 // A browser names the origin of every POST, but not that of a GET to the page's own host.
 std::optional<Problem> refusal_of_host(const HttpRequest& request,
                                        std::span<const std::string> hosts) {
-  if (request.method != "GET" || !request.host.has_value()) return std::nullopt;
-  if (!client_detail::is_foreign_host(*request.host, hosts)) return std::nullopt;
-  std::string_view rest = *request.host;
+  const std::optional<std::string>& host =
+      request.authority.has_value() ? request.authority : request.host;
+  if (!is_get_or_head(request) || !host.has_value()) return std::nullopt;
+  if (!client_detail::is_foreign_host(*host, hosts)) return std::nullopt;
+  std::string_view rest = *host;
   const std::string_view name = take_until(rest, ':');
   return Problem{Code::kForbidden, "a foreign page may have sent this GET to " + quote_text(name) +
                                        ": list the name in http.hosts, or use TLS"};

@@ -36,6 +36,9 @@ struct Route {
 
 [[nodiscard]] std::variant<Route, Problem> route_of(const HttpRequest& request, bool serves_groups);
 
+// Returns what is wrong with the request's host (RFC 9112, section 3.2).
+[[nodiscard]] std::optional<Problem> refusal_of_address(const HttpRequest& request);
+
 // Returns why the request may come from a page of another site. `origins` and `hosts` are those of
 // HttpOptions.
 [[nodiscard]] std::optional<Problem> refusal_of_origin(const HttpRequest& request,

@@ -113,7 +113,7 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
     service.ask_observed(wait->query, options_of(request, AskRequest{true, {}}), false,
                          request.caller, observer, std::move(done));
   } else if (const auto* const follow = std::get_if<FollowRequest>(&request.what)) {
-    service.follow(follow->after, {follow->wait, follow->bytes_max, request.within},
+    service.follow(follow->after, {follow->wait, follow->bytes_max, request.within}, observer,
                    std::move(done));
   } else {
     service.end_session(std::get<EndRequest>(request.what).session, *request.caller,

@@ -1,5 +1,7 @@
 #include <synod/serve.hpp>
 
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <chrono>
 #include <csignal>
@@ -385,6 +387,11 @@ ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
     : implementation_(std::make_unique<Implementation>(io, options)) {
   std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may end first.
   keep_heap_warm();
+  // The usual soft limit of 1,024 is there for select(), and would leave room for only 512 clients.
+  if (rlimit descriptors{}; ::getrlimit(RLIMIT_NOFILE, &descriptors) == 0) {
+    descriptors.rlim_cur = descriptors.rlim_max;
+    (void)::setrlimit(RLIMIT_NOFILE, &descriptors);
+  }
   if (options.communicator == nullptr) {
     options.communicator =
         tcp(own_address(options),

@@ -117,7 +117,8 @@ class HoldingService final : public ClientService {
     held_.push_back(std::move(done));
   }
   void ask(const Payload& /*query*/, ReadOptions /*options*/, Done /*done*/) override {}
-  void follow(RoundNum /*after*/, FollowOptions /*options*/, Done done) override {
+  void follow(RoundNum /*after*/, FollowOptions /*options*/, const QueryObserverPtr& /*observer*/,
+              Done done) override {
     held_.push_back(std::move(done));
   }
 

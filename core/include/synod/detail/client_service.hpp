@@ -4,6 +4,7 @@
 // applications: they use synod/client_port.hpp.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -29,12 +30,15 @@ enum class QueryWait : std::uint8_t {
 };
 
 // Learns when the state's waits_for() and answer() run for one query, which may be several times.
-// on_enter() and on_return() come on the thread of these functions, or on the node's strand.
+// on_enter() and on_return() come on the thread of these functions, or on the node's strand. They
+// also come around the making of a page of the feed.
 class QueryObserver {
  public:
   virtual ~QueryObserver() = default;
-  // Returns false if nobody waits for the answer. Then neither answer() nor on_return() is called.
+  // Returns false if nobody can take the answer. Then neither answer() nor on_return() is called.
   [[nodiscard]] virtual bool on_enter() = 0;
+  // The answer has this size. on_return() follows.
+  virtual void on_answered(std::size_t /*bytes*/) {}
   // The answer is serialised, or an exception has ended the attempt.
   virtual void on_return() = 0;
   // The node asks once a second while the query waits, and frees it if the client has gone.
@@ -75,8 +79,9 @@ class ClientService {
   // Whether the state learns who appends or asks. It may then keep one user's data from another,
   // which the log would show.
   [[nodiscard]] virtual bool tells_users_apart() const { return false; }
-  // `done` gets the bytes of a FeedPage<Payload>.
-  virtual void follow(RoundNum /*after*/, FollowOptions /*options*/, Done done) {
+  // `done` gets the bytes of a FeedPage<Payload>. The observer may be null.
+  virtual void follow(RoundNum /*after*/, FollowOptions /*options*/,
+                      const QueryObserverPtr& /*observer*/, Done done) {
     done(absl::UnimplementedError("this port has no log to follow"));
   }
   // As ask(), but `done` gets the bytes of a WithRound<Payload>.

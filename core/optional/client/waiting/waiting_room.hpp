@@ -5,8 +5,6 @@
 #include <cstddef>
 #include <memory>
 
-#include <absl/status/status.h>
-
 #include <synod/detail/client_service.hpp>
 
 namespace synod::client_detail {
@@ -19,7 +17,6 @@ class WaitingRoom {
   // The observer for a WaitRequest; null if there is no room. It holds `bytes` until it is
   // destroyed, on any thread. Its client has gone once `connection` has.
   [[nodiscard]] QueryObserverPtr admit(std::weak_ptr<const void> connection, std::size_t bytes);
-  [[nodiscard]] static absl::Status refusal();
 
  private:
   class Seat;
@@ -27,8 +24,5 @@ class WaitingRoom {
   std::size_t bytes_max_;
   std::shared_ptr<std::atomic<std::size_t>> bytes_ = std::make_shared<std::atomic<std::size_t>>(0);
 };
-
-// For a query on a connection without notices. It is in progress, so it must not wait.
-[[nodiscard]] QueryObserverPtr observer_without_waiting();
 
 }  // namespace synod::client_detail

@@ -43,9 +43,9 @@ void GroupCourier::serve(const AnyNode& node, ClientService& service, GroupRoute
     call.request.name.clear();
     client_detail::serve(
         service, call.request,
-        [self = shared_from_this(), reply = std::move(call.reply), cluster = view.cluster_id,
-         only_reads = call.request.only_reads()](absl::StatusOr<Payload> result) mutable {
-          self->answer(std::move(reply), cluster, only_reads, std::move(result));
+        [self = shared_from_this(), reply = std::move(call.reply),
+         cluster = view.cluster_id](absl::StatusOr<Payload> result) mutable {
+          self->answer(std::move(reply), cluster, std::move(result));
         },
         call.observer);
   }
@@ -58,19 +58,9 @@ void GroupCourier::refuse(GroupCall call, AppendErrorKind kind, std::string why,
           });
 }
 
-// The port can limit an answer only once it has it, and a group may answer many queries in one
-// turn.
-void GroupCourier::answer(ClientRouter::Reply reply, ClusterId cluster, bool only_reads,
+void GroupCourier::answer(ClientRouter::Reply reply, ClusterId cluster,
                           absl::StatusOr<Payload> result) {
-  if (only_reads && result.ok() && result->size() > client_detail::kSmallBytes &&
-      bytes_ > bytes_max_) {
-    result = client_detail::refusal_of_answer(false);
-  }
-  const std::size_t bytes = result.ok() ? result->size() : 0;
-  bytes_ += bytes;
-  post_to(port_, [self = shared_from_this(), reply = std::move(reply), cluster, bytes,
-                  result = std::move(result)]() mutable {
-    self->bytes_ -= bytes;
+  post_to(port_, [reply = std::move(reply), cluster, result = std::move(result)]() mutable {
     const ClientRouter::Postscript postscript{.cluster = cluster};
     reply(std::move(result), &postscript);
   });

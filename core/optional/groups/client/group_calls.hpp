@@ -1,8 +1,6 @@
 // Takes requests of clients to the strand of their group, and the answers back.
 #pragma once
 
-#include <atomic>
-#include <cstddef>
 #include <memory>
 #include <vector>
 
@@ -28,9 +26,7 @@ using GroupCalls = std::vector<GroupCall>;
 // All threads share it.
 class GroupCourier final : public std::enable_shared_from_this<GroupCourier> {
  public:
-  // Beyond `bytes_max` of answers on their way to `port`, it refuses large answers to queries.
-  GroupCourier(asio::any_io_executor port, std::size_t bytes_max)
-      : port_(std::move(port)), bytes_max_(bytes_max) {}
+  explicit GroupCourier(asio::any_io_executor port) : port_(std::move(port)) {}
 
   // The leader in `route` counts only if the node knows none.
   void deliver(const AnyNode& node, GroupPort::ServiceMaker maker, GroupRoute route,
@@ -39,12 +35,10 @@ class GroupCourier final : public std::enable_shared_from_this<GroupCourier> {
  private:
   void serve(const AnyNode& node, ClientService& service, GroupRoute route, GroupCalls calls);
   void refuse(GroupCall call, AppendErrorKind kind, std::string why, Payload hint = {});
-  void answer(client_detail::ClientRouter::Reply reply, ClusterId cluster, bool only_reads,
+  void answer(client_detail::ClientRouter::Reply reply, ClusterId cluster,
               absl::StatusOr<Payload> result);
 
   const asio::any_io_executor port_;
-  const std::size_t bytes_max_;
-  std::atomic<std::size_t> bytes_ = 0;
 };
 
 }  // namespace synod::groups

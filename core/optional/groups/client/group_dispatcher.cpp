@@ -46,8 +46,7 @@ GroupDispatcher::GroupDispatcher(Host& host, const GroupPortOptions& options)
       book_(host.decorate(std::make_unique<client_detail::PortBook>())),
       has_users_(options.port.users.has_value()),
       clients_change_groups_(options.clients_change_groups),
-      courier_(
-          std::make_shared<GroupCourier>(machines()->executor(), options.port.unsent_bytes_max)) {}
+      courier_(std::make_shared<GroupCourier>(machines()->executor())) {}
 
 void GroupDispatcher::offer(std::string kind, GroupPort::ServiceMaker maker) {
   post_to(machines()->executor(), [self = shared_from_this(), kind = std::move(kind), maker] {
