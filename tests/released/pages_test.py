@@ -19,6 +19,8 @@ import status_keys_test  # noqa: E402
 
 PAGES = LATEST.folder / "pages"
 INCLUDE = re.compile(r'(?m)^#include (?:<(.*)>|"(.*)").*$')
+# The changelog gives the upgrade step for this line of the listing of all options.
+WITHDRAWN_OPTION = re.compile(r"(?m)^ *\.key_lifetime = .*$")
 # No port is opened: --check-config only reads.
 MEMBER = ("--id", 1, "--cluster", "1=127.0.0.1:7101", "--clients", "127.0.0.1:7201", "--data", "data")
 SERVERS = {"synod-calculator node": (*MEMBER, "--with", "verification", "--lease", "2s"),
@@ -47,7 +49,7 @@ def joined(listings):
                         f'#line {after} "{path.relative_to(PAGES)}"')
             return ""
 
-        return INCLUDE.sub(replace, path.read_text()).replace("#pragma once", "")
+        return INCLUDE.sub(replace, WITHDRAWN_OPTION.sub("", path.read_text())).replace("#pragma once", "")
 
     bodies = [f'namespace listing_{number} {{\n#line 1 "{path.relative_to(PAGES)}"\n{body_of(path, set())}}}\n'
               for number, path in enumerate(listings)]
@@ -107,7 +109,8 @@ def keys_of(table, path=""):
 # The changelog gives the upgrade step for these.
 WITHDRAWN = {"flags: flag of synod-store --no-lease",
              *(f"flags: flag of {program} --plain-clients" for program in (*SERVERS, "synod-chat-server")),
-             *(f"keys: key of {program} tls.plain_clients" for program in SERVERS)}
+             *(f"keys: key of {program} {key}" for program in SERVERS
+               for key in ("tls.plain_clients", "http.key_lifetime"))}
 
 
 class Names(Case):

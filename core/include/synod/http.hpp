@@ -17,7 +17,7 @@
 // - GET /feed returns server-sent events, if the node has a synod::Feed. Each has an entry as its
 //   data, and its position as its id. The feed begins after the header Last-Event-ID, or else after
 //   the parameter `after`, or else at the start of the log. If it fails later, its last event has
-//   the type `problem`.
+//   the type `problem`. HEAD works wherever GET does.
 //
 // The parameter `timeout`, such as ?timeout=30s, says how long the node tries or waits: ten seconds
 // by default, and a minute at most. A body must be application/json, or application/octet-stream
@@ -38,10 +38,14 @@
 // - 422: the Idempotency-Key has been used with another entry.
 // - 429, 503, 504 and 507: a limit is reached, the node cannot serve, the time-out has passed, or
 //   the disk is full. Try again, at any node, with the same Idempotency-Key.
-// - 500: the state's answer() has thrown.
+// - 500: the state's answer() has thrown, or the response would exceed eight times
+//   ClientPortOptions::unsent_bytes_max.
 //
 // Each user has their own keys, and so has each group. A request with a key may be a repeat, so its
 // fate is "did-not-happen" only with the status 422. It gets 503 where others get 429.
+//
+// The port translates values of more than 32 KiB on two threads of its own. So serialize() may run
+// there for an entry, a query, an outcome or an answer, but never for the state.
 #pragma once
 
 #include <utility>

@@ -9,12 +9,12 @@
 #include <mutex>
 #include <optional>
 #include <utility>
-#include <vector>
 
 #include <asio/post.hpp>
 
 #include <synod/listener.hpp>
 
+#include "client/allowances/large_requests.hpp"
 #include "client/allowances/row_allowance.hpp"
 #include "client/allowances/shares.hpp"
 #include "client/client_gate.hpp"
@@ -122,7 +122,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
       return 8 * std::min(port->options_.unsent_bytes_max, SIZE_MAX / 8);
     }
     bool log_in(const Login& login) override;
-    bool begin_large() override { return port->begin_large(*this); }
+    bool begin_large() override { return port->large_->begin(*this); }
     void end_request() override;
     void submit(Request request, std::size_t bytes) override;
     void leave() override { port->drop(*this); }
@@ -154,9 +154,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     AnswerRoom::AccountPtr account = std::make_shared<AnswerRoom::Account>(*port->answers_);
     std::size_t unsent_bytes = 0;  // As last counted in the account.
     std::list<std::shared_ptr<Connection>>::iterator place;
-    std::shared_ptr<QueryAnnouncer> announcer;    // It is null unless the client wants notices.
-    bool sends_large = false;                     // It is in `large_`.
-    std::optional<Timer::time_point> read_since;  // Empty while that request waits for its turn.
+    std::shared_ptr<QueryAnnouncer> announcer;  // It is null unless the client wants notices.
   };
 
   [[nodiscard]] absl::Status open(Entrance& entrance, const std::string& address);
@@ -168,9 +166,6 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   void make_room();
   [[nodiscard]] bool close_stalled();
   void drop(Connection& connection);
-  [[nodiscard]] bool begin_large(Connection& connection);
-  void end_large(Connection& connection);
-  void admit_large();
 
   std::unique_ptr<ClientService> service_;
   ClientRouter* router_ = dynamic_cast<ClientRouter*>(service_.get());  // Null for one node.
@@ -185,9 +180,8 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
                  nullptr,
                  {}};
   std::list<std::shared_ptr<Connection>> connections_;  // Least recently heard first.
-  std::vector<Connection*> large_;  // Those that are sending a large request, the oldest first.
-  std::optional<Timer> patience_;   // Closes the oldest of them if it is late and another waits.
-  std::size_t busy_bytes_ = 0;      // Also of connections that have ended.
+  std::shared_ptr<LargeRequests> large_ = std::make_shared<LargeRequests>(strand_, options_);
+  std::size_t busy_bytes_ = 0;  // Also of connections that have ended.
   Shares shares_{options_.busy_bytes_max};
   WaitingRoom waiting_room_{options_.busy_bytes_max};
   std::shared_ptr<AnswerRoom> answers_ = std::make_shared<AnswerRoom>(
@@ -218,6 +212,11 @@ auto ClientPort::Implementation::Connection::begin(const Request& request, std::
     if (is_append && result.ok() && result->size() > kSmallBytes &&
         asked->unsent_bytes > asked->answer_bytes_max())
       result = open->refuse(Fate::kUnknown, kNoRoomForAnswer);
+    if (result.ok() && result->size() > kMessageBytesMax) {
+      result = to_status({.kind = AppendErrorKind::kTooLarge,
+                          .fate = is_append ? Fate::kHappened : Fate::kDidNotHappen,
+                          .detail = "the answer does not fit into a frame of 1 GiB"});
+    }
     asked->answer(number, std::move(result), postscript);
   };
 }
@@ -244,7 +243,7 @@ bool ClientPort::Implementation::Connection::log_in(const Login& login) {
 
 void ClientPort::Implementation::Connection::end_request() {
   port->connections_.splice(port->connections_.end(), port->connections_, place);
-  port->end_large(*this);
+  port->large_->end(*this);
 }
 
 void ClientPort::Implementation::Connection::submit(Request request, std::size_t bytes) {
@@ -379,41 +378,6 @@ void ClientPort::Implementation::Connection::go_on() {
   account->change(std::exchange(unsent_bytes, link->unsent_bytes()), link->unsent_bytes());
   port->answers_->go_on();
   if (!is_full()) link->resume();
-}
-
-// --- Large requests ------------------------------------------------------------------------------
-
-// The port reads a few at a time, so that incomplete ones need a limited amount of memory.
-bool ClientPort::Implementation::begin_large(Connection& connection) {
-  if (!std::exchange(connection.sends_large, true)) {
-    large_.push_back(&connection);
-    admit_large();
-  }
-  return connection.read_since.has_value();
-}
-
-void ClientPort::Implementation::end_large(Connection& connection) {
-  if (!std::exchange(connection.sends_large, false)) return;
-  connection.read_since.reset();
-  std::erase(large_, &connection);
-  admit_large();
-}
-
-void ClientPort::Implementation::admit_large() {
-  const std::size_t at_once = std::max<std::size_t>(options_.large_requests_max, 1);
-  for (Connection* const each : std::span(large_).first(std::min(at_once, large_.size()))) {
-    if (each->read_since.has_value()) continue;
-    each->read_since = Timer::clock_type::now();
-    each->link->wake();
-  }
-  if (!patience_.has_value()) patience_.emplace(strand_);  // A constructor must need no descriptor.
-  if (large_.size() <= at_once) return (void)patience_->cancel();
-  patience_->expires_at(*large_.front()->read_since + options_.large_request_timeout);
-  patience_->async_wait([self = shared_from_this(), at_once](const asio::error_code& error) {
-    // A handler that was already due also runs after the timer was set anew.
-    const bool is_due = !error && self->patience_->expiry() <= Timer::clock_type::now();
-    if (is_due && self->large_.size() > at_once) self->drop(*self->large_.front());
-  });
 }
 
 // --- Connections ---------------------------------------------------------------------------------
@@ -569,7 +533,7 @@ void ClientPort::Implementation::drop(Connection& connection) {
   connection.account->is_open = false;
   connection.account->change(connection.unsent_bytes, 0);
   answers_->go_on();
-  end_large(connection);
+  large_->end(connection);
   connections_.erase(connection.place);
 }
 
@@ -577,8 +541,7 @@ void ClientPort::Implementation::close() {
   closed_ = true;
   own_.listener.reset();
   http_.listener.reset();
-  if (patience_.has_value()) patience_->cancel();
-  large_.clear();
+  large_->close();
   gate_.close();
   answers_->close();
   for (const auto& connection : std::exchange(connections_, {})) {

@@ -22,7 +22,7 @@ from servers import PATIENCE, HttpCase, call, reply_on, synod, wait_until
 
 OPEN = {"Open": {"account": "ann", "amount": 5}}
 BALANCES = {"sql": "SELECT balance FROM accounts ORDER BY name"}
-HEAD = b"POST /append HTTP/1.1\r\nContent-Type: application/octet-stream\r\n"
+HEAD = b"POST /append HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/octet-stream\r\n"
 
 
 def curl(*words):
@@ -81,7 +81,7 @@ class Routes(HttpCase):
             node.process.close()
         self.expect_problem(first.call("GET", f"/feed?timeout=200ms&after={position}"), 504)
         last, = first.follow("/feed?timeout=200ms", Last_Event_ID=position)
-        self.assertEqual((last["event"], last["data"]["status"]), ("problem", 504))
+        self.assertEqual((last["event"], last["data"]["status"], last["id"]), ("problem", 504, position))
 
     def test_one_connection_takes_pipelined_chunked_and_announced_requests(self):
         node, = self.start("notes")
@@ -100,7 +100,7 @@ class Routes(HttpCase):
         node, = self.start("notes", settings=["client_port.clients_max=2"])
         waiting = node.follow()
         for _ in range(3):
-            gone = node.send(b"GET /feed HTTP/1.1\r\n\r\n")
+            gone = node.send(b"GET /feed HTTP/1.1\r\nHost: localhost\r\n\r\n")
             self.assertIn(b"200 OK", gone.recv(1000))
             gone.shutdown(socket.SHUT_WR)
             while gone.recv(1000):
@@ -113,13 +113,13 @@ class Routes(HttpCase):
         node, = self.start("notes", settings=["client_port.clients_max=2"])
         older, newer = node.follow(), node.follow()
         self.assertEqual(node.append(b"a").value, b"1:a")
-        self.assertEqual((notes_in(older), notes_in(take(newer, 1))), ([], [b"a"]))
+        self.assertEqual(([event["data"]["status"] for event in older], notes_in(take(newer, 1))), ([503], [b"a"]))
 
 
 class Waiting(HttpCase):
     def waiter(self, node, wanted, size=0):
         body = str(wanted).encode().ljust(size)
-        return node.send(b"POST /query?timeout=60s HTTP/1.1\r\nContent-Type: application/json\r\n"
+        return node.send(b"POST /query?timeout=60s HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
                          b"Content-Length: %d\r\n\r\n%b" % (len(body), body))
 
     def probe(self, node):
@@ -166,8 +166,10 @@ class Refusals(HttpCase):
         node, = self.start("notes", settings=["http.request_timeout=1s", "client_port.request_bytes_max=1KiB"])
         cases = [(HEAD + b"Content-Length: 1000000000000\r\n\r\n", 413), (b"GET /" + b"a" * 20_000, 431),
                  (b"\0synod\0\1", 400), (b"POST /app", 408), (HEAD + b"Content-Length: 2\r\n\r\na", 408)]
-        for connection, status in [(node.send(text), status) for text, status in cases]:
-            self.expect_problem(reply_on(connection), status, fate="did-not-happen")
+        for text, status, connection in [(text, status, node.send(text)) for text, status in cases]:
+            # Headers that the port has not read may have a key.
+            fate = "did-not-happen" if text.endswith(b"\na") else "unknown"
+            self.expect_problem(reply_on(connection), status, fate=fate)
             self.assertEqual(connection.recv(1), b"")
         self.expect_problem(node.append(b"a" * 1_000_000), 413)
         self.expect_problem(node.ask(b"throw"), 500)

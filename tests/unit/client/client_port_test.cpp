@@ -5,7 +5,6 @@
 
 #include <gtest/gtest.h>
 
-#include "client/allowances/unsent_answers.hpp"
 #include "client/client_link.hpp"
 #include "requests/client_messages.hpp"
 #include "unit/host/tcp/tcp_test_support.hpp"
@@ -16,14 +15,16 @@ namespace {
 // Notes the sizes of queries, and leaves the answers to the test.
 class SilentService final : public ClientService {
  public:
-  SilentService(std::vector<std::size_t>& sizes, std::vector<Done>& answers)
-      : sizes_(sizes), answers_(answers) {}
+  SilentService(std::vector<std::size_t>& sizes, std::vector<Done>& answers,
+                RefusalCounts& refusals)
+      : sizes_(sizes), answers_(answers), refusals_(refusals) {}
 
   const std::string& name() const override { return name_; }
   ClusterId cluster() const override { return kCluster; }
   void open_session(SessionOptions, absl::AnyInvocable<void(absl::StatusOr<SessionId>)>) override {}
   void end_session(SessionId, const Caller&, absl::AnyInvocable<void(absl::Status)>) override {}
   void append(const Payload&, AppendOptions, Done) override {}
+  void on_refused(RefusalReason reason, std::string /*text*/) override { ++refusals_[reason]; }
   void ask(const Payload& query, ReadOptions options, Done done) override {
     EXPECT_EQ(options.timeout, std::chrono::minutes(1)) << "the client asked for an hour";
     sizes_.push_back(query.size());
@@ -34,6 +35,7 @@ class SilentService final : public ClientService {
   std::string name_ = "test";
   std::vector<std::size_t>& sizes_;
   std::vector<Done>& answers_;
+  RefusalCounts& refusals_;
 };
 
 class ClientPortTest : public ::testing::Test {
@@ -41,7 +43,8 @@ class ClientPortTest : public ::testing::Test {
   using Socket = asio::ip::tcp::socket;
 
   void open(const ClientPortOptions& options) {
-    port_.emplace(io_.get_executor(), std::make_unique<SilentService>(sizes_, answers_), options);
+    port_.emplace(io_.get_executor(), std::make_unique<SilentService>(sizes_, answers_, refusals_),
+                  options);
     ASSERT_TRUE(port_->listen("127.0.0.1:0").ok());
   }
   // Connects, and sends a query of `size` bytes without its last `missing` ones.
@@ -67,12 +70,16 @@ class ClientPortTest : public ::testing::Test {
     socket.read_some(asio::buffer(&byte, 1), error);
     return error != asio::error::would_block;
   }
-  // The size of the answer that comes next.
-  std::size_t answer_size(Socket& socket) {
-    Bytes head(client_detail::kFrameHeadBytes);
-    EXPECT_TRUE(run_until(io_, [&] { return socket.available() >= head.size(); }));
-    asio::read(socket, asio::buffer(head));
-    return client_detail::decode_head(head).bytes;
+  // The answer that comes next.
+  client_detail::Answer answer_on(Socket& socket) {
+    Bytes bytes(client_detail::kFrameHeadBytes);
+    EXPECT_TRUE(run_until(io_, [&] { return socket.available() >= bytes.size(); }));
+    asio::read(socket, asio::buffer(bytes));
+    bytes.resize(client_detail::decode_head(bytes).bytes);
+    asio::read(socket, asio::buffer(bytes));
+    client_detail::Answer answer;
+    EXPECT_TRUE(client_detail::decode(bytes, answer));
+    return answer;
   }
   [[nodiscard]] bool serves(std::size_t count) {
     return run_until(io_, [&] { return sizes_.size() == count; });
@@ -80,6 +87,7 @@ class ClientPortTest : public ::testing::Test {
 
   std::vector<std::size_t> sizes_;
   std::vector<ClientService::Done> answers_;
+  RefusalCounts refusals_;
   asio::io_context io_;
   std::optional<ClientPort> port_;
 };
@@ -111,31 +119,7 @@ TEST_F(ClientPortTest, RequestsOfClientsThatLeftStillCount) {
   const Socket small = ask(10);
   ASSERT_TRUE(serves(4));
   EXPECT_EQ(sizes_.back(), 10u);
-}
-
-TEST_F(ClientPortTest, UnsentAnswersAreLimitedButOneClientCannotBlockTheOthers) {
-  open({.unsent_bytes_max = 900});
-  std::vector<Socket> clients;
-  for (std::size_t count = 1; count <= 6; ++count) {
-    clients.push_back(ask(10));
-    ASSERT_TRUE(serves(count));
-  }
-  const Payload large = Payload::copy_of(std::string(1000, 'x'));
-  for (std::size_t i = 0; i < 5; ++i) answers_[i](large);
-  for (std::size_t i = 0; i < 4; ++i) EXPECT_GT(answer_size(clients[i]), large.size());
-  EXPECT_LT(answer_size(clients[4]), large.size());
-  io_.poll();
-  answers_[5](large);
-  EXPECT_GT(answer_size(clients[5]), large.size()) << "the earlier answers have left";
-}
-
-TEST(UnsentAnswersTest, OutcomesGetMoreRoomThanQueries) {
-  client_detail::UnsentAnswers unsent(1000);
-  unsent.change(0, 8000);
-  EXPECT_FALSE(unsent.has_room(8000, /*is_outcome=*/false));
-  EXPECT_TRUE(unsent.has_room(8000, /*is_outcome=*/true));
-  unsent.change(8000, 9000);
-  EXPECT_FALSE(unsent.has_room(9000, /*is_outcome=*/true));
+  EXPECT_EQ(refusals_[RefusalReason::kOverloaded], 1u);
 }
 
 TEST_F(ClientPortTest, LeavesHalfOfTheDescriptorsToTheNode) {
@@ -155,8 +139,10 @@ TEST_F(ClientPortTest, RefusesAClientIfAllOthersAreBusy) {
   Socket first = ask(10);
   ASSERT_TRUE(serves(1));
   Socket second = ask(20);
+  EXPECT_EQ(answer_on(second).number, client_detail::kFullNumber);
   EXPECT_TRUE(run_until(io_, [&] { return is_closed(second); }));
   EXPECT_FALSE(is_closed(first));
+  EXPECT_EQ(refusals_[RefusalReason::kFull], 1u);
   EXPECT_EQ(sizes_, std::vector<std::size_t>{10});
 }
 

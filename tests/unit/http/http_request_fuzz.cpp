@@ -39,6 +39,7 @@ void check_json_of(const Problem& problem) {
 void check_request(const HttpRequest& request, bool serves_groups) {
   const std::variant<Route, Problem> route = route_of(request, serves_groups);
   if (const auto* const problem = std::get_if<Problem>(&route)) check_json_of(*problem);
+  if (const auto problem = refusal_of_address(request)) check_json_of(*problem);
   if (const auto problem = refusal_of_origin(request, {})) check_json_of(*problem);
   if (const auto problem = refusal_of_host(request, {})) check_json_of(*problem);
   (void)login_of(request);

@@ -41,6 +41,11 @@ TEST(RequestReader, FindsTheEndOfEachRequest) {
               {"ab", "cde", ""});
 }
 
+TEST(RequestReader, SkipsEmptyLinesBeforeARequest) {
+  expect_read("\r\n" + kPost + "Content-Length: 2\r\n\r\n\r\n\r\n\r\n" + kPost + "\r\n",
+              {"\r\n", ""});
+}
+
 TEST(RequestReader, IgnoresATrailer) {
   RequestReader reader(100);
   reader.add(kChunked + "1\r\na\r\n0\r\nIdempotency-Key: late\r\n\r\n");

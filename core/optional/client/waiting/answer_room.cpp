@@ -16,7 +16,7 @@ void AnswerRoom::Account::change(std::size_t before, std::size_t after) {
 }
 
 bool AnswerRoom::Account::has_room() const {
-  return bytes_ < share_ && *counted_ < kShares * share_;
+  return bytes_ < share_ && *counted_ / kShares < share_;
 }
 
 // One request, from its arrival until its reply. Its node calls the observer's functions.
@@ -80,8 +80,9 @@ void AnswerRoom::attempt(const ReadingPtr& reading) {
     if (!reading->deadline.has_value())
       reading->deadline = Timer::clock_type::now() + reading->request.within;
     self->lines_[reading->account].push_back(reading);
+    self->watch();
     // The room may have come free while the refusal was on its way from another strand.
-    reading->account->has_room() ? self->go_on() : self->watch();
+    if (reading->account->has_room()) self->go_on();
   };
   reading->pass(reading->request, std::move(on_result), reading);
 }

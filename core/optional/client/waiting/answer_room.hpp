@@ -67,7 +67,7 @@ class AnswerRoom final : public std::enable_shared_from_this<AnswerRoom> {
   class Reading;
   using ReadingPtr = std::shared_ptr<Reading>;
 
-  [[nodiscard]] bool is_full() const { return *counted_ >= kShares * share_; }
+  [[nodiscard]] bool is_full() const { return *counted_ / kShares >= share_; }
   void attempt(const ReadingPtr& reading);
   // Gives up to `count` waiting requests to their nodes, those of each connection in turn.
   void call_up(std::size_t count);

@@ -59,13 +59,13 @@ template <class T>
 
 // The functions for one type of state.
 struct Codec {
-  const std::type_info* service_type = nullptr;         // Its NodeService.
-  FromJson entry = nullptr;                             // For an append.
-  ToJson outcome = nullptr;                             // For an append.
-  ToJson followed = nullptr;                            // For an entry of the feed.
-  bool answers_queries = false;                         // Otherwise the next two are null.
-  FromJson query = nullptr;                             // For a query.
-  ToJson answer = nullptr;                              // For a query.
+  const std::type_info* service_type = nullptr;  // Its NodeService.
+  FromJson entry = nullptr;                      // For an append.
+  ToJson outcome = nullptr;                      // For an append.
+  ToJson followed = nullptr;                     // For an entry of the feed.
+  bool answers_queries = false;                  // Otherwise the next two are null.
+  FromJson query = nullptr;                      // For a query.
+  ToJson answer = nullptr;                       // For a query.
 };
 
 // The Codec of the state S.
