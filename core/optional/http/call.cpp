@@ -8,7 +8,8 @@
 #include <utility>
 
 #include <openssl/sha.h>
-#include <asio/post.hpp>
+
+#include <synod/detail/bound_handler.hpp>
 
 namespace synod::http_detail {
 namespace {
@@ -144,7 +145,7 @@ void Call::translate(std::size_t bytes, absl::AnyInvocable<void()> work, Done do
   const auto task = std::make_shared<absl::AnyInvocable<void()>>(
       [guarded = std::move(guarded), done = std::move(done), port = order_.port]() mutable {
         guarded();
-        asio::post(port, [done = std::move(done)]() mutable { done(Payload()); });
+        post_to(port, [done = std::move(done)]() mutable { done(Payload()); });
       });
   const auto job = [task, once = std::make_shared<std::once_flag>()] {
     std::call_once(*once, *task);
