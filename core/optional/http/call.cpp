@@ -21,10 +21,13 @@ constexpr std::uint64_t kEventsBytes = 64u << 10;  // Of the entries of one call
 // The node's thread translates values up to this size itself.
 constexpr std::size_t kQuickBytesMax = 32u << 10;
 
-absl::StatusOr<std::string> json_of_value(ToJson to_json, const Payload& value) {
-  return json::write_text([&](json::Writer& writer) {
-    to_json != nullptr ? to_json(value.bytes(), writer) : writer.bytes(value.bytes());
-  });
+absl::StatusOr<std::string> json_of_value(ToJson to_json, const Payload& value,
+                                          std::size_t bytes_max = SIZE_MAX) {
+  return json::write_text(
+      [&](json::Writer& writer) {
+        to_json != nullptr ? to_json(value.bytes(), writer) : writer.bytes(value.bytes());
+      },
+      bytes_max);
 }
 
 // Clusters store it, so no release may compute another.
@@ -189,14 +192,15 @@ void Call::read_body() {
 
 void Call::respond_with(ToJson to_json, Payload value) {
   absl::StatusOr<std::string> text = std::string();
-  if (to_json != nullptr) text = json_of_value(to_json, std::exchange(value, {}));
-  if (!text.ok()) return report_failure(std::string(text.status().message()));
-  if (std::max(text->size(), value.size()) > order_.answer_bytes_max) {
+  if (to_json != nullptr)
+    text = json_of_value(to_json, std::exchange(value, {}), order_.answer_bytes_max);
+  if (absl::IsResourceExhausted(text.status()) || value.size() > order_.answer_bytes_max) {
     return report_failure(
-        std::format("the response would have more than {} bytes: ask for less, or raise "
+        std::format("the response exceeds the node's memory, or {} bytes: ask for less, or raise "
                     "ClientPortOptions::unsent_bytes_max",
                     order_.answer_bytes_max));
   }
+  if (!text.ok()) return report_failure(std::string(text.status().message()));
   const std::string headers = route().action == Action::kQuery
                                   ? "Synod-Position: " + to_string(report_.position) + "\r\n"
                                   : "";
