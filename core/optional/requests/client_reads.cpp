@@ -80,7 +80,8 @@ void ClientRequests::on(Timestamp now, std::uint64_t sent_number, QueryNews news
 // The client alternates between the query and a WaitRequest. So the node's answer() runs only for
 // an ordinary query, which finds out, by its read, whether the node has been cut off.
 void ClientRequests::on_not_ready(Operation& query, const AppendError& error) {
-  query.last_reason = error.detail;
+  query.last_reason =
+      error.detail + ", as of the last answer of a node, which may be cut off by now";
   if (query.stage == Stage::kWaiting) {
     query.attempts = 0;
     return make_ready(query);

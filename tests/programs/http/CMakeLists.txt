@@ -12,6 +12,7 @@ set(programs SYNOD_NOTES=$<TARGET_FILE:http_notes> SYNOD_CALCULATOR=$<TARGET_FIL
              SYNOD_STOCK=$<TARGET_FILE:http_stock> SYNOD_LEDGER=$<TARGET_FILE:synod-ledger> SYNOD_SQL=$<TARGET_FILE:synod-sql>
              SYNOD_SHARDS=$<TARGET_FILE:synod-shards-server> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
 synod_add_integration_tests(http_test CASES Routes Waiting Refusals Users Keys Examples ENVIRONMENT ${programs})
+synod_add_integration_tests(transport_test CASES Standards Room CutOff ENVIRONMENT ${programs})
 synod_add_integration_tests(callers_test CASES Callers Tenants Operators ENVIRONMENT ${programs})
 synod_add_integration_tests(both_kinds_test CASES BothKinds ENVIRONMENT ${programs})
 synod_add_integration_tests(client_format_test CASES FromThePage ENVIRONMENT ${programs})

@@ -40,7 +40,8 @@ struct ClientQuestion {
     Bytes bytes;
     const std::string refusal = encode_answer<S>(call_or_silence(answer), version, bytes);
     if (!refusal.empty()) return Result(append_request::invalid(refusal));
-    const Payload payload = Payload::copy_of(bytes);
+    if (observer != nullptr) observer->on_answered(bytes.size());
+    const Payload payload = Payload::of(std::move(bytes));
     return Result(with_round ? to_payload(WithRound<Payload>{round(view...), payload}) : payload);
   }
   [[nodiscard]] RoundNum round() const { return core->view().applied; }
