@@ -17,7 +17,7 @@
 // - GET /feed returns server-sent events, if the node has a synod::Feed. Each has an entry as its
 //   data, and its position as its id. The feed begins after the header Last-Event-ID, or else after
 //   the parameter `after`, or else at the start of the log. If it fails later, its last event has
-//   the type `problem`.
+//   the type `problem`. HEAD works wherever GET does.
 //
 // The parameter `timeout`, such as ?timeout=30s, says how long the node tries or waits: ten seconds
 // by default, and a minute at most. A body must be application/json, or application/octet-stream
@@ -31,21 +31,21 @@
 // - 400: the request is invalid. 404, 405, 413, 415 and 431 mean what they always do.
 // - 401: the password is missing or wrong. 403: the user, the site or the entry is refused.
 // - 408: the request did not arrive within HttpOptions::request_timeout.
-// - 409: the entry took effect, but its outcome is not kept; or its key was refused for good.
+// - 409: the entry took effect, but its outcome is forgotten; or the date of its key is older than
+//   the cluster remembers, or in the future.
 // - 410: the feed no longer has the entries, or the position is of another cluster.
 // - 421: this node does not serve the request. For a group, `machines` lists those that do.
 // - 422: the Idempotency-Key has been used with another entry.
 // - 429, 503, 504 and 507: a limit is reached, the node cannot serve, the time-out has passed, or
 //   the disk is full. Try again, at any node, with the same Idempotency-Key.
-// - 500: the state's answer() has thrown.
+// - 500: the state's answer() has thrown, or the response would exceed eight times
+//   ClientPortOptions::unsent_bytes_max.
 //
-// Each user has their own keys, and so has each group. They are kept in up to 256 sessions, and in
-// at most a quarter of the sessions that Tuning::origins_max allows. These hold about 200,000 keys
-// with small outcomes for each node of three; further keys get 429 until older ones expire. An
-// outcome of more than 64 KiB may not be kept. If the cluster has the maximum of sessions, a key
-// may hold for only a minute. If two different entries race with one key, only one takes effect,
-// but both requests may get its outcome. When the room runs short, a user gets at most half of
-// what the others have left.
+// Each user has their own keys, and so has each group. A request with a key may be a repeat, so its
+// fate is "did-not-happen" only with the status 422. It gets 503 where others get 429.
+//
+// The port translates values of more than 32 KiB on two threads of its own. So serialize() may run
+// there for an entry, a query, an outcome or an answer, but never for the state.
 #pragma once
 
 #include <utility>
