@@ -24,6 +24,7 @@
 // Where an outcome, a result or an answer is void, absl::Status takes the place of absl::StatusOr.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <concepts>
 #include <memory>
@@ -104,7 +105,7 @@ template <class Value>
 absl::StatusOr<Value> decoded(absl::StatusOr<Payload> bytes) {
   if (!bytes.ok()) return std::move(bytes).status();
   Value value{};
-  const std::string wrong = decode_value(bytes->bytes(), value);
+  const std::string wrong = decode_reply(bytes->bytes(), value);
   if (wrong.empty()) return value;
   return append_request::happened("the answer: " + wrong);
 }
@@ -227,18 +228,17 @@ class Client {
   }
 
   // Completes with what S::answer(query) returns on a node: void(absl::StatusOr<that>). If the
-  // state has waits_for(), the query waits until that allows, or fails at its time-out.
+  // state has waits_for(), the query waits until that allows, or fails at its time-out. If Query is
+  // a std::variant, pass one of its kinds.
   template <class State = S, class Query = typename State::Query, class Token>
-    requires AnswersQueries<State> &&
-             std::same_as<std::remove_cvref_t<Query>, typename State::Query>
+    requires QueryFor<Query, State>
   auto async_ask(Query&& query, const ClientRequestOptions& options, Token&& token) {
-    using Value = typename AnswerOf<S>::Type;
+    using Value = typename AnswerOf<S, Query>::Type;
     return ask<Value, client_calls::ask, client_calls::decoded_answer<Value>, Token>(query, options,
                                                                                      token);
   }
   template <class State = S, class Query = typename State::Query, class Token>
-    requires AnswersQueries<State> &&
-             std::same_as<std::remove_cvref_t<Query>, typename State::Query>
+    requires QueryFor<Query, State>
   auto async_ask(Query&& query, Token&& token) {
     return async_ask<State>(std::forward<Query>(query), ClientRequestOptions(),
                             std::forward<Token>(token));
@@ -247,10 +247,9 @@ class Client {
   // As async_ask(), and tells which round the answer has seen:
   // void(absl::StatusOr<WithRound<the answer, or Silence for void>>).
   template <class State = S, class Query = typename State::Query, class Token>
-    requires AnswersQueries<State> &&
-             std::same_as<std::remove_cvref_t<Query>, typename State::Query>
+    requires QueryFor<Query, State>
   auto async_ask_with_round(Query&& query, const ClientRequestOptions& options, Token&& token) {
-    using Value = OrSilence<typename AnswerOf<S>::Type>;
+    using Value = OrSilence<typename AnswerOf<S, Query>::Type>;
     return ask<WithRound<Value>, client_calls::ask_with_round,
                client_calls::decoded_with_round<Value>, Token>(query, options, token);
   }
@@ -305,14 +304,15 @@ class Client {
 
  private:
   template <class Value, auto kAsk, auto kDecode, class Token, class Query>
-  auto ask(const Query& query, const ClientRequestOptions& options, Token& token) {
+  auto ask(const Query& given, const ClientRequestOptions& options, Token& token) {
+    const typename S::Query& query = given;
     using Result = StatusOrValue<Value>;
     Bytes bytes;
     StateVersion version = 0;
+    const auto raise = [&] { version = std::max(version, version_needed_by_query<S>(query)); };
     const std::string wrong =
-        encode_value(query, bytes)
-            ? adapter::caught("version_of_query()",
-                              [&] { version = version_needed_by_query<S>(query); })
+        adapter::caught("serialize()", [&] { version = write_value(query, bytes); }).empty()
+            ? adapter::caught("version_of_query()", raise)
             : "the query cannot be serialised";
     return initiate<Result, Token>(
         token,

@@ -14,17 +14,17 @@
 // A load function of the user's own must likewise not make room for a number that it read.
 //
 // A type with a ValueFormat is written in that format: as a whole value just its bytes, and within
-// another value their length first.
+// another value their length first. A std::expected is a bool, and then its value or its error.
 #pragma once
 
 #include <algorithm>
-#include <bit>
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
 #include <deque>
 #include <exception>
+#include <expected>
 #include <forward_list>
 #include <iterator>
 #include <list>
@@ -42,6 +42,7 @@
 
 #include <synod/bytes.hpp>
 #include <synod/detail/encoding/guarded_types.hpp>
+#include <synod/detail/or_silence.hpp>
 #include <synod/types.hpp>
 #include <synod/value_format.hpp>
 #include <synod/version.hpp>
@@ -50,29 +51,6 @@ namespace synod {
 
 template <class T>
 concept PortableNumber = std::is_arithmetic_v<T> && !std::is_same_v<T, long double>;
-
-namespace guarded {
-
-// Levels of values within values. A container, a pair or a pointer takes one to four.
-inline constexpr std::size_t kDepthMax = 1024;
-// Elements that take no bytes, in one value.
-inline constexpr std::uint64_t kEmptyElementsMax = 1024;
-
-// Swaps the bytes of each number on a big-endian machine.
-template <class T>
-void to_little_endian(std::span<std::byte> bytes) {
-  if constexpr (std::endian::native == std::endian::big && sizeof(T) > 1) {
-    for (std::size_t at = 0; at < bytes.size(); at += sizeof(T)) {
-      const auto first = bytes.begin() + static_cast<std::ptrdiff_t>(at);
-      std::reverse(first, first + sizeof(T));
-    }
-  }
-}
-
-// For a value that is not part of a snapshot.
-inline constexpr StateVersion kEveryVersion = 0xffff;
-
-}  // namespace guarded
 
 // Whether a T is written by its ValueFormat. cereal's functions come first, so that a format never
 // changes the bytes of a type that has them.
@@ -134,6 +112,9 @@ class GuardedOutputArchive
   // Where the output ends.
   [[nodiscard]] std::size_t size() const { return out_->size() - room_; }
   [[nodiscard]] StateVersion snapshot_version() const { return version_; }
+  // Not for applications: see synod/added_fields.hpp.
+  void add_fields(std::span<const guarded::AddedField<GuardedOutputArchive>> fields);
+  [[nodiscard]] guarded::Growth& growth() { return growth_; }
 
  private:
   void raw(std::span<const std::byte> bytes);
@@ -148,6 +129,7 @@ class GuardedOutputArchive
   std::uint64_t longest_end_ = 0;  // The same for the one length that reaches furthest.
   std::size_t depth_ = 0;
   StateVersion version_;
+  guarded::Growth growth_;
 };
 
 }  // namespace synod
@@ -168,7 +150,7 @@ inline void cereal::OutputArchive<synod::GuardedOutputArchive,
     synod::guarded::write_formatted(head, bytes);
     archive.bytes(bytes);
   } else if constexpr (synod::guarded::CannotBeWritten<Value>) {
-    synod::guarded::refuse_value<Value>();
+    synod::guarded::write_without_function(archive, std::as_const(head));
   } else if constexpr (synod::guarded::IsWrittenBy<cereal::traits::has_member_serialize, Value>) {
     cereal::access::member_serialize(archive, const_cast<Value&>(head));
   } else if constexpr (synod::guarded::IsWrittenBy<cereal::traits::has_non_member_save, Value>) {
@@ -257,6 +239,9 @@ class GuardedInputArchive
   [[nodiscard]] std::size_t left() const { return rest_.size(); }
   // Not for applications: see guarded::Borrowed.
   void restart(std::span<const std::byte> bytes, StateVersion version);
+  // Not for applications: see synod/added_fields.hpp.
+  void add_fields(std::span<const guarded::AddedField<GuardedInputArchive>> fields);
+  [[nodiscard]] guarded::Growth& growth() { return growth_; }
   static void require(bool condition, const char* otherwise) {
     if (!condition) refuse(otherwise);
   }
@@ -269,6 +254,7 @@ class GuardedInputArchive
   std::uint64_t elements_left_;
   std::size_t depth_ = 0;
   StateVersion version_;
+  guarded::Growth growth_;
 };
 
 }  // namespace synod
@@ -283,7 +269,7 @@ inline void cereal::InputArchive<synod::GuardedInputArchive,
   if constexpr (synod::UsesValueFormat<Value>) {
     synod::ValueFormat<Value>::read(archive.bytes(), head);
   } else if constexpr (synod::guarded::CannotBeRead<Value>) {
-    synod::guarded::refuse_value<Value>();
+    synod::guarded::read_without_function(archive, head);
   } else if constexpr (synod::guarded::IsReadBy<cereal::traits::has_member_serialize, Value>) {
     cereal::access::member_serialize(archive, head);
   } else if constexpr (synod::guarded::IsReadBy<cereal::traits::has_non_member_load, Value>) {
@@ -306,18 +292,6 @@ cereal::InputArchive<synod::GuardedInputArchive, cereal::AllowEmptyClassElision>
 namespace synod {
 
 // --- What cereal calls ---------------------------------------------------------------------------
-
-namespace guarded {
-
-// A value that holds no other adds no level.
-template <class T>
-inline constexpr bool kNests = !std::is_arithmetic_v<T>;
-template <class T>
-inline constexpr bool kNests<cereal::BinaryData<T>> = false;
-template <class T>
-inline constexpr bool kNests<cereal::SizeTag<T>> = false;
-
-}  // namespace guarded
 
 template <class T>
 void prologue(GuardedOutputArchive& archive, const T& /*value*/) {
@@ -464,56 +438,79 @@ void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive& archive, std::multiset<K, C,
   }
 }
 
-// --- What does not compile -----------------------------------------------------------------------
-
-template <class T>
-void CEREAL_SAVE_FUNCTION_NAME(GuardedOutputArchive&, const std::shared_ptr<T>&) = delete;
-template <class T>
-void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive&, std::shared_ptr<T>&) = delete;
-template <class T>
-void CEREAL_SAVE_FUNCTION_NAME(GuardedOutputArchive&, const std::weak_ptr<T>&) = delete;
-template <class T>
-void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive&, std::weak_ptr<T>&) = delete;
-template <class T, class D>
-  requires std::is_polymorphic_v<T>
-void CEREAL_SAVE_FUNCTION_NAME(GuardedOutputArchive&, const std::unique_ptr<T, D>&) = delete;
-template <class T, class D>
-  requires std::is_polymorphic_v<T>
-void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive&, std::unique_ptr<T, D>&) = delete;
-
 // Whether these archives can write and read a T.
 template <class T>
-concept Serializable =
-    UsesValueFormat<T> || (cereal::traits::is_output_serializable<T, GuardedOutputArchive>::value &&
-                           cereal::traits::is_input_serializable<T, GuardedInputArchive>::value);
+concept Serializable = UsesValueFormat<T> ||
+                       (cereal::traits::is_output_serializable<T, GuardedOutputArchive>::value &&
+                        cereal::traits::is_input_serializable<T, GuardedInputArchive>::value) ||
+                       guarded::kIsSoundExpected<T>;
 
 // --- Whole values --------------------------------------------------------------------------------
 
 namespace guarded {
 
-// An archive for one value. Making cereal's tables costs more than a small value does. So each
-// thread keeps an archive for as long as they stay blank, and lends it to one value at a time.
-template <class Archive, class Medium>
-class Borrowed {
- public:
-  Borrowed(Medium medium, StateVersion version) : archive_(borrow(medium, version)) {}
-  ~Borrowed() { give_back(archive_); }
-  Borrowed(const Borrowed&) = delete;
-  Borrowed& operator=(const Borrowed&) = delete;
+template <class T>
+concept SoundSide = (std::is_empty_v<T> || Serializable<T>) && std::default_initializable<T>;
+template <class T, class E>
+inline constexpr bool kIsSoundExpected<std::expected<T, E>> =
+    SoundSide<OrSilence<T>> && SoundSide<E>;
 
-  [[nodiscard]] Archive& archive() const { return *archive_; }
+// Returns true, or makes the compiler name the type that cannot be serialised.
+template <class T>
+consteval bool check_serializable() {
+  if constexpr (kIsExpected<T> && !Serializable<T>) {
+    using Value = OrSilence<typename T::value_type>;
+    using Error = T::error_type;
+    static_assert(std::default_initializable<Value> && std::default_initializable<Error>,
+                  "synod: the value and the error of a std::expected need default constructors");
+    return check_serializable<std::conditional_t<SoundSide<Value>, Error, Value>>();
+  } else if constexpr (!Serializable<T>) {
+    return add_serialize_or_include_the_cereal_header_for<T>();
+  }
+  return true;
+}
 
- private:
-  [[nodiscard]] static Archive* borrow(Medium medium, StateVersion version);
-  static void give_back(Archive* archive) noexcept;
+// As write_value(), but it leaves out the added fields of versions after `limit`.
+template <class T>
+StateVersion write(const T& value, Bytes& out, StateVersion version, StateVersion limit) {
+  if constexpr (UsesValueFormat<T>) {
+    write_formatted(value, out);
+    return 0;
+  } else {
+    const Borrowed<GuardedOutputArchive, Bytes&> borrowed(out, version);
+    GuardedOutputArchive& archive = borrowed.archive();
+    archive.growth().limit = limit;
+    archive(value);
+    archive.finish();
+    return archive.growth().needed;
+  }
+}
 
-  Archive* archive_;
-};
+// As decode_value(). It obeys `growth`, and notes in it which version the bytes need.
+template <class T>
+[[nodiscard]] std::string read(std::span<const std::byte> bytes, T& value, Growth& growth,
+                               StateVersion version = kEveryVersion) {
+  try {
+    if constexpr (UsesValueFormat<T>) {
+      ValueFormat<T>::read(bytes, value);
+    } else {
+      const Borrowed<GuardedInputArchive, std::span<const std::byte>> borrowed(bytes, version);
+      GuardedInputArchive& archive = borrowed.archive();
+      archive.growth() = growth;
+      archive(value);
+      GuardedInputArchive::require(archive.left() == 0, "there are bytes left over");
+      growth = archive.growth();
+    }
+    return {};
+  } catch (...) {
+    return why_undecoded();
+  }
+}
 
 // As write_value(), but over the content of `buffer`, because a vector grows slowly. Returns the
-// size of the value; the buffer may be longer.
+// size of the value; the buffer may be longer. It raises `needed` to what the added fields need.
 template <class T>
-[[nodiscard]] std::size_t write_over(const T& value, Bytes& buffer) {
+[[nodiscard]] std::size_t write_over(const T& value, Bytes& buffer, StateVersion& needed) {
   if constexpr (UsesValueFormat<T>) {
     buffer.clear();
     write_formatted(value, buffer);
@@ -524,31 +521,31 @@ template <class T>
     archive.overwrite();
     archive(value);
     archive.finish();
+    needed = std::max(needed, archive.growth().needed);
     return archive.size();
   }
 }
 
 }  // namespace guarded
 
-// Appends `value` to `out`. Throws what a function of the value throws, or cereal::Exception.
+// Appends `value` to `out`, and returns the version that its added fields need. Throws what a
+// function of the value throws, or cereal::Exception, also if they need more than `version`.
 template <class T>
-void write_value(const T& value, Bytes& out, StateVersion version = guarded::kEveryVersion) {
-  if constexpr (UsesValueFormat<T>) {
-    guarded::write_formatted(value, out);
-  } else {
-    const guarded::Borrowed<GuardedOutputArchive, Bytes&> borrowed(out, version);
-    GuardedOutputArchive& archive = borrowed.archive();
-    archive(value);
-    archive.finish();
-  }
+StateVersion write_value(const T& value, Bytes& out,
+                         StateVersion version = guarded::kEveryVersion) {
+  const StateVersion needed = guarded::write(value, out, version, guarded::kEveryVersion);
+  if (needed > version) guarded::refuse_early_field(needed, version);
+  return needed;
 }
 
-// The same, but returns false instead, and leaves `out` as it was.
+// The same, but returns false instead of an exception, and then leaves `out` as it was. It omits
+// the added fields of versions after `limit`.
 template <class T>
-[[nodiscard]] bool encode_value(const T& value, Bytes& out) {
+[[nodiscard]] bool encode_value(const T& value, Bytes& out,
+                                StateVersion limit = guarded::kEveryVersion) {
   const std::size_t before = out.size();
   try {
-    write_value(value, out);
+    guarded::write(value, out, guarded::kEveryVersion, limit);
     return true;
   } catch (...) {
     out.resize(before);
@@ -557,26 +554,19 @@ template <class T>
 }
 
 // Decodes all of `bytes` into `value`. Returns an empty string on success. Otherwise returns the
-// reason, and the caller must discard `value`.
+// reason, and the caller must discard `value`. An added field that T lacks is such a reason.
 template <class T>
 [[nodiscard]] std::string decode_value(std::span<const std::byte> bytes, T& value,
                                        StateVersion version = guarded::kEveryVersion) {
-  try {
-    if constexpr (UsesValueFormat<T>) {
-      ValueFormat<T>::read(bytes, value);
-    } else {
-      const guarded::Borrowed<GuardedInputArchive, std::span<const std::byte>> borrowed(bytes,
-                                                                                        version);
-      GuardedInputArchive& archive = borrowed.archive();
-      archive(value);
-      GuardedInputArchive::require(archive.left() == 0, "there are bytes left over");
-    }
-    return {};
-  } catch (const std::exception& failure) {
-    return std::string("it does not decode: ") + failure.what();
-  } catch (...) {
-    return "it does not decode";
-  }
+  guarded::Growth growth;
+  return guarded::read(bytes, value, growth, version);
+}
+
+// The same for an outcome or an answer at a client: it skips the added fields that T lacks.
+template <class T>
+[[nodiscard]] std::string decode_reply(std::span<const std::byte> bytes, T& value) {
+  guarded::Growth growth{.skips_unknown = true};
+  return guarded::read(bytes, value, growth);
 }
 
 // States, outcomes and queries may hold a RoundNum or a NodeId: cereal calls these for them.

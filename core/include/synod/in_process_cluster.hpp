@@ -74,7 +74,7 @@ class InProcessCluster {
   InProcessCluster(const InProcessCluster&) = delete;
   InProcessCluster& operator=(const InProcessCluster&) = delete;
 
-  // Why the constructor has failed, if it has. append() and read() then return the same.
+  // Why the constructor has failed, if it has. append(), read() and ask() then return the same.
   [[nodiscard]] const absl::Status& status() const { return status_; }
   // Requires: the node runs. Call it with asio::use_future.
   [[nodiscard]] Node<S>& node(std::uint64_t id) {
@@ -91,6 +91,12 @@ class InProcessCluster {
   template <ReaderFor<S> Function>
   auto read(const Function& function) {
     return at_any_node([&](Node<S>& any) { return any.async_read(function, asio::use_future); });
+  }
+  // As Node::async_ask(), at the same node. The answer is linearizable.
+  template <class State = S, QueryFor<State> Query = typename State::Query>
+  auto ask(const Query& query) {
+    return at_any_node(
+        [&](Node<S>& any) { return any.async_ask(query, ReadOptions(), asio::use_future); });
   }
   // Waits until a node leads that is not cut off, and returns its id; 0 if none does.
   [[nodiscard]] std::uint64_t leader() {

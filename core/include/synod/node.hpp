@@ -283,16 +283,17 @@ class Node {
     return async_read(ReadOptions(), std::forward<Function>(function), std::forward<Token>(token));
   }
   // Completes with the state's answer(query) once its waits_for() allows: void(StatusOr<that>).
-  template <AnswersQueries State = S, class Token>
-  auto async_ask(const typename State::Query& query, ReadOptions options, Token&& token) {
+  template <class State = S, QueryFor<State> Query = typename State::Query, class Token>
+  auto async_ask(const Query& query, ReadOptions options, Token&& token) {
     return async_ask(Caller::server(), query, options, std::forward<Token>(token));
   }
   // The same, for a client of a port of your own.
-  template <AnswersQueries State = S, class Token>
-  auto async_ask(Caller caller, const typename State::Query& query, ReadOptions options,
-                 Token&& token) {
-    return initiate<AskEnding<State>, Token>(token, at_core(query_detail::BeginAsk()), adapter_,
-                                             options, std::move(caller), query);
+  template <class State = S, QueryFor<State> Query = typename State::Query, class Token>
+  auto async_ask(Caller caller, const Query& query, ReadOptions options, Token&& token) {
+    const typename State::Query& whole = query;
+    return initiate<AskEnding<State, Query>, Token>(
+        token, at_core(query_detail::BeginAsk<AskedAs<Query, State>>()), adapter_, options,
+        std::move(caller), whole);
   }
 
   // --- Leadership --------------------------------------------------------------------------------

@@ -41,6 +41,10 @@
 //   void upgrade(synod::StateVersion to);
 //   using Database = …;              // For a state on disk: docs/how-to/databases.md.
 //
+// If Query is a std::variant, each kind may have its own answer() and waits_for(), in place of
+// those for the whole Query, and so its own type of answer. An outcome or an answer may be a
+// std::expected.
+//
 // To learn who has called, apply() takes a CallContext in place of the ApplyContext, and answer()
 // and waits_for() take a `const Caller&` before the query: docs/how-to/tls.md.
 //
@@ -62,12 +66,14 @@
 #include <variant>
 #include <vector>
 
+#include <synod/added_fields.hpp>
 #include <synod/bytes.hpp>
 #include <synod/caller.hpp>
 #include <synod/cluster.hpp>
 #include <synod/component.hpp>
 #include <synod/detail/or_silence.hpp>
 #include <synod/detail/service/apply_link.hpp>
+#include <synod/detail/service/query_calls.hpp>
 #include <synod/detail/stand_in.hpp>
 #include <synod/entry.hpp>
 #include <synod/guarded_archive.hpp>
@@ -160,39 +166,8 @@ concept DigestsDatabase = OnDisk<S> && requires(const S& state, typename S::Data
   { state.digest(database) } -> std::convertible_to<std::uint64_t>;
 };
 
-// These two pass the caller on if the state takes one. `view` is nothing, or that of the database.
-template <class S, class... View>
-concept AnswersCaller =
-    requires(const S& state, const Caller& caller, const typename S::Query& query, View&... view) {
-      state.answer(caller, query, view...);
-    };
-template <class S, class... View>
-  requires AnswersCaller<S, View...> || requires(const S& state, const typename S::Query& query,
-                                                 View&... view) { state.answer(query, view...); }
-decltype(auto) call_answer(const S& state, [[maybe_unused]] const Caller& caller,
-                           const typename S::Query& query, View&... view) {
-  if constexpr (AnswersCaller<S, View...>) {
-    return state.answer(caller, query, view...);
-  } else {
-    return state.answer(query, view...);
-  }
-}
-template <class S, class... View>
-auto call_waits_for(S& state, const Caller& caller, const typename S::Query& query, View&... view)
-    -> decltype(state.waits_for(caller, query, view...)) {
-  return state.waits_for(caller, query, view...);
-}
-template <class S, class... View>
-auto call_waits_for(S& state, const Caller& /*caller*/, const typename S::Query& query,
-                    View&... view) -> decltype(state.waits_for(query, view...)) {
-  return state.waits_for(query, view...);
-}
-
 template <class S>
-concept AnswersFromDatabase = OnDisk<S> && requires(const S& state, const typename S::Query& query,
-                                                    typename S::Database::View& view) {
-  call_answer(state, {}, query, view);
-};
+concept AnswersFromDatabase = OnDisk<S> && query_calls::Answers<S, typename S::Database::View>;
 
 template <OnDisk S>
 auto call_apply(S& state, const auto& context, const typename S::Entry& entry,
@@ -324,7 +299,7 @@ consteval VersionRange versions_of() {
   return range;
 }
 
-// The value for Entry::tag.
+// What version_of() says. The added fields of the entry may need more.
 template <class S>
 [[nodiscard]] StateVersion version_needed_by([[maybe_unused]] const EntryOf<S>& entry) {
   if constexpr (HasVersionOf<S> && HasWritableEntry<S>) return S::version_of(entry);
@@ -388,12 +363,7 @@ consteval bool check_entry() {
   if constexpr (NamesEntryType<S>) {
     static_assert(std::default_initializable<typename S::Entry>,
                   "synod::State: Entry needs a default constructor");
-    static_assert(
-        Serializable<typename S::Entry>,
-        "synod::State: Entry needs cereal's serialize(), or save() and load(), unless it is a "
-        "Protobuf message, a synod::Payload or has a synod::ValueFormat. For cereal, include "
-        "<cereal/types/…> for its members. Shared, weak and raw pointers, polymorphic types "
-        "and long double are not supported");
+    static_assert(guarded::check_serializable<typename S::Entry>());
   }
   return true;
 }
@@ -411,36 +381,43 @@ concept KeepsOutcomes = NamesOutcomeType<S> && Serializable<OutcomeValue<S>> &&
                         std::default_initializable<OutcomeValue<S>>;
 template <class S>
 consteval bool check_kept_outcomes() {
-  static_assert(KeepsOutcomes<S> || !NamesOutcomeType<S>,
-                "synod::State: sessions, clients and a state on disk need an Outcome that is "
-                "serialisable and has a default constructor");
-  return check_outcome<S>();
+  static_assert(std::default_initializable<OutcomeValue<S>>,
+                "synod::State: sessions, clients and a state on disk need an Outcome that has a "
+                "default constructor");
+  return guarded::check_serializable<OutcomeValue<S>>() && check_outcome<S>();
 }
 
 // Whether clients in other processes can ask the state (synod/client.hpp).
 template <class S>
-concept AnswersQueries =
-    AnswersFromDatabase<S> ||
-    requires(const S& state, const typename S::Query& query) { call_answer(state, {}, query); };
+concept AnswersQueries = AnswersFromDatabase<S> || query_calls::Answers<S>;
+// Whether each kind of query has its own answer().
+template <class S>
+concept AnswersByKind = AnswersQueries<S> && !query_calls::AnswersWhole<S>;
 // Whether the state decides what each user may read.
 template <class S>
 concept AnswersByCaller =
-    (AnswersFromDatabase<S> && AnswersCaller<S, typename S::Database::View>) ||
-    (!AnswersFromDatabase<S> && AnswersCaller<S>);
+    (AnswersFromDatabase<S> && query_calls::AsksForCaller<S, typename S::Database::View>) ||
+    (!AnswersFromDatabase<S> && query_calls::AsksForCaller<S>);
+// What a caller may ask: one kind of query if each has its own answer(), and otherwise anything
+// that converts to the Query.
+template <class Q, class S>
+concept QueryFor =
+    (AnswersByKind<S> && query_calls::kIsKind<std::remove_cvref_t<Q>, typename S::Query>) ||
+    (AnswersQueries<S> && !AnswersByKind<S> && std::convertible_to<const Q&, typename S::Query>);
+// What answer() gets when a caller asks a Q.
+template <class Q, class S>
+using AskedAs = std::conditional_t<AnswersByKind<S>, std::remove_cvref_t<Q>, typename S::Query>;
 template <class S>
 concept MentionsQuery = requires { typename S::Query; };
 
-// The type of a state's answers to queries.
-template <class S>
+// The type of a state's answer to a Q.
+template <class S, class Q = typename S::Query>
 struct AnswerOf {
-  using Type = std::decay_t<decltype(call_answer(std::declval<const S&>(), {},
-                                                 std::declval<const typename S::Query&>()))>;
+  using Type = query_calls::Answer<S, AskedAs<Q, S>>;
 };
-template <AnswersFromDatabase S>
-struct AnswerOf<S> {
-  using Type = std::decay_t<decltype(call_answer(std::declval<const S&>(), {},
-                                                 std::declval<const typename S::Query&>(),
-                                                 std::declval<typename S::Database::View&>()))>;
+template <AnswersFromDatabase S, class Q>
+struct AnswerOf<S, Q> {
+  using Type = query_calls::Answer<S, AskedAs<Q, S>, typename S::Database::View>;
 };
 
 template <class S>
@@ -545,7 +522,8 @@ consteval bool check_state() {
                 "synod::State: concurrency() must have the signature "
                 "`std::uint64_t concurrency() const`");
   static_assert(!MentionsQuery<S> || AnswersQueries<S>,
-                "synod::State: a state with a Query needs `auto answer(const Query&) const`");
+                "synod::State: a state with a Query needs `auto answer(const Query&) const`, or "
+                "one answer() for each kind in the variant");
   static_assert(!MentionsSkip<S> || HasSkip<S>,
                 "synod::State: skip() must have the signature `void skip(synod::RoundNum)`");
   static_assert(

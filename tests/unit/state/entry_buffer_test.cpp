@@ -52,13 +52,14 @@ TEST(EntryBuffer, APayloadOutlivesItsThread) {
 }
 
 TEST(WriteOver, WritesTheSameBytesWhereverTheBufferEnds) {
+  StateVersion needed = 0;
   const std::tuple<std::uint8_t, std::string, double, std::vector<std::uint16_t>> value = {
       1, "some text", 2.5, {3, 4, 5}};
   Bytes expected;
   write_value(value, expected);
   for (std::size_t size = 0; size < expected.size() + 3; ++size) {
     Bytes buffer(size, std::byte{0xff});
-    ASSERT_EQ(guarded::write_over(value, buffer), expected.size());
+    ASSERT_EQ(guarded::write_over(value, buffer, needed), expected.size());
     ASSERT_EQ(buffer.size(), std::max(size, expected.size()));
     buffer.resize(expected.size());
     EXPECT_EQ(buffer, expected) << size;
@@ -73,11 +74,13 @@ struct Nothing {
 };
 
 TEST(WriteOver, RefusesTooManyEmptyElementsAlsoInALongBuffer) {
+  StateVersion needed = 0;
   Bytes buffer(1000);
-  EXPECT_EQ(guarded::write_over(std::vector<Nothing>(guarded::kEmptyElementsMax), buffer), 8u);
-  EXPECT_THROW(
-      (void)guarded::write_over(std::vector<Nothing>(guarded::kEmptyElementsMax + 1), buffer),
-      cereal::Exception);
+  EXPECT_EQ(guarded::write_over(std::vector<Nothing>(guarded::kEmptyElementsMax), buffer, needed),
+            8u);
+  EXPECT_THROW((void)guarded::write_over(std::vector<Nothing>(guarded::kEmptyElementsMax + 1),
+                                         buffer, needed),
+               cereal::Exception);
 }
 
 }  // namespace

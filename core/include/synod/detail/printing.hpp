@@ -84,6 +84,8 @@ class Printer {
       add(value.time_since_epoch());
     } else if constexpr (requires { add_bytes(value.data(), value.size()); }) {
       add_bytes(value.data(), value.size());
+    } else if constexpr (requires { typename T::unexpected_type; }) {
+      add_expected(value);
     } else if constexpr (requires { value ? add(*value) : void(); }) {
       value ? add(*value) : put("none");
     } else if constexpr (requires { value.valueless_by_exception(); }) {
@@ -94,6 +96,17 @@ class Printer {
       add_each(value);
     } else {
       put("(has no operator<<)");
+    }
+  }
+  template <class T>
+  void add_expected(const T& value) {
+    if (!value.has_value()) {
+      put("error ");
+      add(value.error());
+    } else if constexpr (std::is_void_v<typename T::value_type>) {
+      put("none");
+    } else {
+      add(*value);
     }
   }
   void put_next_name(std::string_view& names);

@@ -237,8 +237,9 @@ class StateAdapter final : public StateMachine {
     bool saved = false;
     if constexpr (KeepsOutcomes<S>) {
       const Outcome* const last = last_outcome();
-      const std::string failure = adapter::caught(
-          "saving an outcome", [&] { saved = last != nullptr && encode_value(*last, out); });
+      const std::string failure = adapter::caught("saving an outcome", [&] {
+        saved = last != nullptr && encode_value(*last, out, version_);
+      });
       saved = saved && failure.empty();
     }
     return saved;
@@ -249,7 +250,7 @@ class StateAdapter final : public StateMachine {
   const OutcomeSums* outcome_sums() const override { return sums_.get(); }
   std::uint64_t hash_outcome() override {
     const Outcome* const last = last_outcome();
-    return last != nullptr ? adapter::hash_of_typed<S>(*last) : 0;
+    return last != nullptr ? adapter::hash_of_typed<S>(*last, version_) : 0;
   }
   bool has_digest() const override { return HasDigest<S> || DigestsDatabase<S>; }
   std::optional<std::uint64_t> digest() const override {

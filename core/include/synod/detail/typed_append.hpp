@@ -61,8 +61,9 @@ template <class R, class S>
   EntryBuffer buffer;
   std::size_t size = 0;
   const auto write = [&](const EntryOf<S>& entry) {
-    size = guarded::write_over(entry, buffer.bytes());
-    out.tag = version_needed_by<S>(entry);
+    StateVersion needed = version_needed_by<S>(entry);
+    size = guarded::write_over(entry, buffer.bytes(), needed);
+    out.tag = needed;
   };
   std::string failure = adapter::caught("making the entry", [&] {
     if constexpr (std::same_as<R, EntryOf<S>>) {

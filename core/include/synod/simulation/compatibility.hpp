@@ -3,6 +3,7 @@
 // Tests whether two releases of a state can share a cluster: docs/how-to/change-state.md.
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <memory>
 #include <string>
@@ -36,17 +37,18 @@ MakeEntry entry_maker(const std::function<typename New::Entry(Prng&)>& entries) 
     const typename New::Entry typed = entries(prng);
     text = text_of(typed);
     Bytes bytes;
-    write_value(typed, bytes);
+    const StateVersion of_fields = write_value(typed, bytes);
     Entry entry{.id = {},
                 .kind = EntryKind::kState,
-                .tag = version_needed_by<New>(typed),
+                .tag = std::max(of_fields, version_needed_by<New>(typed)),
                 .payload = Payload::of(bytes)};
     if constexpr (AsksForCallers<New>) entry.enclose(draw_caller(prng));
     return entry;
   };
 }
 
-// What a client gets for the bytes of a query: the bytes of the answer, or why there are none.
+// What a client of the old release reads for the bytes of a query: the bytes of the answer without
+// the fields that it skips, or why there are none.
 template <class S>
 std::variant<Bytes, std::string> reply_of(const StateMachine& machine, const Bytes& asked) {
   const S& state = *static_cast<const StateAdapter<S>&>(machine).state();
@@ -58,9 +60,10 @@ std::variant<Bytes, std::string> reply_of(const StateMachine& machine, const Byt
     if constexpr (LetsQueriesWait<S>) {
       if (call_waits_for(state, caller, query).has_value()) return;
     }
-    write_value(
-        call_or_silence([&]() -> decltype(auto) { return call_answer(state, caller, query); }),
-        reply.template emplace<Bytes>());
+    with_answer(state, caller, query, [&](const auto& answer) {
+      guarded::write(answer, reply.template emplace<Bytes>(), guarded::kEveryVersion,
+                     machine.version());
+    });
   });
   if (!thrown.empty()) reply = "the query fails";
   return reply;
@@ -71,12 +74,15 @@ CompareAnswers answer_comparer(std::function<typename New::Query(Prng&)> queries
   return [queries](const StateMachine& older, const StateMachine& newer, Prng& prng) {
     const typename New::Query query = queries(prng);
     Bytes asked;
-    if (version_needed_by_query<New>(query) > older.version() || !encode_value(query, asked) ||
-        reply_of<Old>(older, asked) == reply_of<New>(newer, asked)) {
+    StateVersion of_fields = 0;
+    if (version_needed_by_query<New>(query) > older.version() ||
+        !adapter::caught("serialize()", [&] { of_fields = write_value(query, asked); }).empty() ||
+        of_fields > older.version() || reply_of<Old>(older, asked) == reply_of<New>(newer, asked)) {
       return std::string();
     }
     return "the answers to the query " + text_of(query) +
-           " differ: a new answer needs a new kind of query, with its version in "
+           " differ: a new answer needs an added field, or a new kind of query, with its version "
+           "in "
            "version_of_query(). snapshot_version() hides no field from a client";
   };
 }

@@ -12,7 +12,8 @@ std::string difference(StateMachine& older, StateMachine& newer, StateMachine& l
     return "the outcomes differ: check context.version before any new behaviour";
   }
   if (!save_whole(older, of_older) || !save_whole(newer, of_newer))
-    return "a state does not serialise";
+    return "a state does not serialise: " + std::string(older.snapshot_failure()) +
+           std::string(newer.snapshot_failure());
   if (of_older != of_newer) {
     return "the snapshots differ: check snapshot_version() before a new field, and context.version "
            "before any new behaviour";
@@ -30,7 +31,8 @@ std::string apply_to_both(StateMachine& older, StateMachine& newer, RoundNum rou
                           const Entry& entry) {
   if (const ApplyResult result = older.apply(round, entry); result.ejected) {
     return "the old release fails (" + result.reason +
-           "): a new form must be a new kind, with its version in version_of()";
+           "): a new form must be a new kind, with its version in version_of(), or an added field "
+           "of a later version";
   }
   const ApplyResult result = newer.apply(round, entry);
   return result.ejected ? "the new release fails (" + result.reason + ")" : "";

@@ -18,9 +18,10 @@ namespace synod::adapter {
 // As hash_of_outcome(). It frees a buffer that has grown large.
 [[nodiscard]] std::uint64_t hash_buffered_outcome(Bytes& buffer);
 
-// 0 if the outcome says nothing, or cannot be saved.
+// 0 if the outcome says nothing, or cannot be saved. Added fields count from their `version` on.
 template <class S>
-[[nodiscard]] std::uint64_t hash_of_typed([[maybe_unused]] const OutcomeValue<S>& outcome) {
+[[nodiscard]] std::uint64_t hash_of_typed([[maybe_unused]] const OutcomeValue<S>& outcome,
+                                          [[maybe_unused]] StateVersion version) {
   using Outcome = OutcomeValue<S>;
   if constexpr (HasDigest<Outcome>) {
     try {
@@ -32,7 +33,7 @@ template <class S>
     return mix(static_cast<std::uint64_t>(outcome) + 1);
   } else if constexpr (KeepsOutcomes<S> && !std::is_empty_v<Outcome>) {
     Bytes& buffer = buffer_for_outcome();
-    return encode_value(outcome, buffer) ? hash_buffered_outcome(buffer) : 0;
+    return encode_value(outcome, buffer, version) ? hash_buffered_outcome(buffer) : 0;
   } else {
     return 0;
   }

@@ -34,11 +34,11 @@ struct ClientQuestion {
     if (topic.has_value() && waiting != QueryWait::kNever) return *topic;
     if (topic.has_value() || waiting == QueryWait::kForReadiness) return Result(not_ready_status());
 
-    const auto answer = [&]() -> decltype(auto) {
-      return call_answer(state, *caller, query, view...);
-    };
     Bytes bytes;
-    const std::string refusal = encode_answer<S>(call_or_silence(answer), version, bytes);
+    const auto encode = [&](const auto& answer) {
+      return encode_answer<S>(answer, version, bytes);
+    };
+    const std::string refusal = with_answer(state, *caller, query, encode, view...);
     if (!refusal.empty()) return Result(append_request::invalid(refusal));
     const Payload payload = Payload::copy_of(bytes);
     return Result(with_round ? to_payload(WithRound<Payload>{round(view...), payload}) : payload);

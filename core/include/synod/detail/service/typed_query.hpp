@@ -103,10 +103,10 @@ void begin_waiting(NodeCore& core, const StateAdapter<S>& adapter, ReadOptions o
                                                         std::move(done)));
 }
 
-// The question of a program at the node itself.
-template <class S>
+// The question of a program at the node itself. `Asked` is what answer() takes of the query.
+template <class S, class Asked>
 struct OwnQuestion {
-  using Value = AnswerOf<S>::Type;
+  using Value = AnswerOf<S, Asked>::Type;
   using Result = StatusOrValue<Value>;
 
   [[nodiscard]] bool has_caller() const {
@@ -118,7 +118,14 @@ struct OwnQuestion {
     if (const std::optional<QueryTopic> topic = topic_of(state, caller, query, view...))
       return *topic;
     return result_of_reading<Value>(
-        [&]() -> decltype(auto) { return call_answer(state, caller, query, view...); });
+        [&]() -> decltype(auto) { return call_answer(state, caller, asked(), view...); });
+  }
+  [[nodiscard]] const Asked& asked() const {
+    if constexpr (AnswersByKind<S>) {
+      return std::get<Asked>(query);
+    } else {
+      return query;
+    }
   }
 
   Caller caller;
@@ -127,27 +134,28 @@ struct OwnQuestion {
 };
 
 // Begins Node::async_ask().
+template <class Asked>
 struct BeginAsk {
   template <class Handler, class S>
   void operator()(Handler handler, const NodeCorePtr& core, StateAdapter<S>* adapter,
                   ReadOptions options, Caller caller, S::Query query) const {
-    using Result = OwnQuestion<S>::Result;
+    using Result = OwnQuestion<S, Asked>::Result;
     const CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
     auto done = bind_until_cancelled<Result>(std::move(handler), core->executor(), cancellation,
                                              Fate::kDidNotHappen);
     if (const std::string wrong = add_version<S>(query, options); !wrong.empty())
       return done(Result(append_request::invalid("the query: " + wrong)));
     begin_waiting(*core, *adapter, options,
-                  OwnQuestion<S>{std::move(caller), std::move(query), cancellation}, sizeof(query),
-                  std::move(done));
+                  OwnQuestion<S, Asked>{std::move(caller), std::move(query), cancellation},
+                  sizeof(query), std::move(done));
   }
 };
 
 }  // namespace query_detail
 
 // What Node::async_ask() completes with.
-template <class S>
-using AskEnding = StatusOrValue<typename AnswerOf<S>::Type>;
+template <class S, class Q = typename S::Query>
+using AskEnding = StatusOrValue<typename AnswerOf<S, Q>::Type>;
 
 // A function that async_read accepts.
 template <class F, class S>

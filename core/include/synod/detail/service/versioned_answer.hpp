@@ -5,19 +5,25 @@
 #pragma once
 
 #include <string>
+#include <variant>
 
 #include <synod/state.hpp>
 
 namespace synod {
 
+// Whether the state's answers, for each kind of query, can be serialised.
+template <class S, class Query = typename S::Query>
+inline constexpr bool kHasSerializableAnswers =
+    Serializable<OrSilence<typename AnswerOf<S, Query>::Type>>;
+template <class S, class... Kinds>
+inline constexpr bool kHasSerializableAnswers<S, std::variant<Kinds...>> =
+    (Serializable<OrSilence<typename AnswerOf<S, Kinds>::Type>> && ...);
+
 // Whether a test can ask the state as a client would, without a database.
 template <class S>
-concept AnswersBytesFromMemory =
-    !AnswersFromDatabase<S> && Serializable<typename S::Query> &&
-    std::default_initializable<typename S::Query> &&
-    requires(const S& state, const S::Query& query) {
-      requires Serializable<OrSilence<std::decay_t<decltype(call_answer(state, {}, query))>>>;
-    };
+concept AnswersBytesFromMemory = !AnswersFromDatabase<S> && Serializable<typename S::Query> &&
+                                 std::default_initializable<typename S::Query> &&
+                                 AnswersQueries<S> && kHasSerializableAnswers<S>;
 
 // A client does not know the cluster's version, so snapshot_version() cannot hide a new field of an
 // answer from it. Until the upgrade, an answer that relies on that is refused: the operator can
@@ -26,9 +32,9 @@ template <class S, class Answer>
 [[nodiscard]] std::string encode_answer(const Answer& answer, StateVersion version, Bytes& out) {
   if (!encode_value(answer, out)) return "the answer cannot be serialised";
   if (version >= versions_of<S>().newest.state) return {};
-  Bytes guarded;
-  write_value(answer, guarded, version);
-  if (guarded == out) return {};
+  Bytes hidden;
+  guarded::write(answer, hidden, version, guarded::kEveryVersion);
+  if (hidden == out) return {};
   return "the answer has a field that snapshot_version() hides at the cluster's version " +
          std::to_string(version) +
          ", but that guard works only in snapshots, and older clients could not read the answer. "

@@ -3,6 +3,7 @@
 // The entries of a user's state, as simulated clients append them and as a trace shows them.
 #pragma once
 
+#include <algorithm>
 #include <string>
 
 #include <synod/detail/state_adapter.hpp>
@@ -25,14 +26,20 @@ template <class S>
   entry.kind = EntryKind::kState;
   Bytes bytes;
   bool encoded = false;
+  StateVersion of_fields = 0;
   const std::string failure = adapter::caught(".entries", [&] {
     const typename S::Entry typed = source(prng);
-    encoded = encode_value(typed, bytes);
-    entry.tag = version_needed_by<S>(typed);
+    encoded =
+        adapter::caught("serialize()", [&] { of_fields = write_value(typed, bytes); }).empty();
+    entry.tag = std::max(of_fields, version_needed_by<S>(typed));
   });
   if (!failure.empty()) checker.violation("S4", failure);
   if (failure.empty() && !encoded)
     checker.violation("S4", "an entry that .entries made does not serialise");
+  if (of_fields > versions_of<S>().newest.state) {
+    checker.violation("S4", "an entry has a field that was added in version " +
+                                std::to_string(of_fields) + ": raise kVersion");
+  }
   entry.payload = Payload::copy_of(bytes);
   if constexpr (AsksForCallers<S>) entry.enclose(draw_caller(prng));
   return entry;

@@ -154,7 +154,8 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     Bytes snapshot;
     if (due && !save_whole(state, snapshot)) {
       return broken("S4", name(state.node()) + " after " + name(round, settled) +
-                              ": the state does not serialise");
+                              ": the state does not serialise: " +
+                              std::string(state.adapter().snapshot_failure()));
     }
     // Check the copies first, because they give the most precise diagnosis.
     run_copy(probe, round, outcome, due ? &snapshot : nullptr);
@@ -305,15 +306,18 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
   [[nodiscard]] Complaint judge_answer(const S& state, StateVersion version, RoundNum round) const {
     Prng prng(round.value());
     const typename S::Query query = options_.queries(prng);
-    if (version_needed_by_query<S>(query) > version) return std::nullopt;
+    Bytes asked;
+    if (write_value(query, asked) > version || version_needed_by_query<S>(query) > version)
+      return std::nullopt;
     const Caller caller = draw_caller(prng);
     if constexpr (LetsQueriesWait<S>) {
       if (call_waits_for(state, caller, query).has_value()) return std::nullopt;
     }
-    const auto& answer =
-        call_or_silence([&]() -> decltype(auto) { return call_answer(state, caller, query); });
     Bytes bytes;
-    const std::string refusal = encode_answer<S>(answer, version, bytes);
+    const auto encode = [&](const auto& answer) {
+      return encode_answer<S>(answer, version, bytes);
+    };
+    const std::string refusal = with_answer(state, caller, query, encode);
     return refusal.empty() ? Complaint() : Complaint(refusal);
   }
 
@@ -405,7 +409,8 @@ std::optional<std::string> Rehearsal<S>::replay_log() {
     Complaint found = compare_outcome(NodeId(), round, settled, outcome);
     const auto answer = answers_.find(settled.entry.id);
     if (!found && answer != answers_.end() && !settled.skipped && outcome &&
-        !same_values(answer->second, *outcome)) {
+        !same_values(answer->second, *outcome) &&
+        !same_values(answer->second, as_known_at(replay.version(), *outcome))) {
       found = "I11: a client was told " + text_of(answer->second) + " for " + name(round, settled) +
               ", where a replay of the log gives " + text_of(*outcome);
     }

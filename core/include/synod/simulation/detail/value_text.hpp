@@ -57,6 +57,21 @@ template <class T>
   }
 }
 
+// The value as a program of `version` knows it: later added fields are at their defaults.
+template <class T>
+[[nodiscard]] T as_known_at([[maybe_unused]] StateVersion version, const T& value) {
+  if constexpr (Serializable<T> && std::default_initializable<T>) {
+    Bytes whole;
+    Bytes known;
+    T older{};
+    if (encode_value(value, whole) && encode_value(value, known, version) && known != whole &&
+        decode_value(known, older).empty()) {
+      return older;
+    }
+  }
+  return value;
+}
+
 // Formats the first `shown_max` bytes as "0x0102…".
 [[nodiscard]] std::string hexadecimal(std::span<const std::byte> bytes, std::size_t shown_max = 16);
 // Describes the first difference between two byte strings.
@@ -68,6 +83,9 @@ template <class T>
 [[nodiscard]] std::string text_of(const T& value) {
   if constexpr (Streamable<T>) {
     return synod_streams::streamed(value);
+  } else if constexpr (guarded::kIsExpected<T>) {
+    if (!value.has_value()) return "error " + text_of(value.error());
+    return text_of(call_or_silence([&]() -> decltype(auto) { return *value; }));
   } else if constexpr (Serializable<T>) {
     Bytes bytes;
     return encode_value(value, bytes) ? hexadecimal(bytes) : "(does not serialise)";
