@@ -52,7 +52,7 @@ endif()
 
 if(TARGET synod::delegation AND TARGET synod::track_leadership AND TARGET synod::verification)
   synod_add_test(in_process_test LABEL integration
-                 SOURCES in_process_cluster_test.cpp leader_terms_test.cpp leader_work_test.cpp
+                 SOURCES in_process_cluster_test.cpp leader_terms_test.cpp leader_work_test.cpp typed_queries_test.cpp
                  DEPENDS synod::serve synod::delegation synod::track_leadership synod::verification)
   # g++ takes Asio's memory for coroutines for a mismatch, and the sources of a unity build for headers.
   target_compile_options(in_process_test PRIVATE

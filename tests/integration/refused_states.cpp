@@ -1,4 +1,5 @@
 // Does not compile: each mistake in a state gives one message, however the state is used.
+#include <expected>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,6 +24,8 @@ struct Sound {
   void serialize(auto& archive) { archive(value); }
   int value = 0;
 };
+// Each type is named once, wherever it is used.
+template <int kUse>
 struct Opaque {
   int value = 0;
 };
@@ -37,9 +40,10 @@ struct NoOutcome {  // error: the result type of apply() is missing
   void apply(const ApplyContext&, const int&);
   void serialize(auto&) {}
 };
-struct OpaqueEntry : Sound {  // error: Entry needs cereal's serialize()
-  using Entry = Opaque;
-  int apply(const ApplyContext&, const Opaque&);
+struct OpaqueEntry : Sound {  // error: this type cannot be serialised
+  // first: include_the_cereal_header_for() [with T = Opaque<1>]
+  using Entry = Opaque<1>;
+  int apply(const ApplyContext&, const Entry&);
 };
 struct EntryWithoutDefault : Sound {  // error: Entry needs a default constructor
   struct Entry {
@@ -66,16 +70,18 @@ struct NoHeaderOfCereal : Sound {  // error: such as <cereal/types/string.hpp>
 struct NoDefault : Sound {  // error: the state needs a default constructor
   explicit NoDefault(int);
 };
-struct OpaqueOutcome : Sound {  // error: need an Outcome that is serialisable
-  using Outcome = Opaque;
-  Opaque apply(const ApplyContext&, const int&);
+struct OpaqueOutcome : Sound {  // error: this type cannot be serialised
+  // first: include_the_cereal_header_for() [with T = Opaque<2>]
+  using Outcome = std::expected<int, Opaque<2>>;
+  Outcome apply(const ApplyContext&, const int&);
 };
 struct NoAnswer : Sound {  // error: a state with a Query needs
   using Query = int;
 };
 struct OpaqueAnswer : Sound {  // error: this type cannot be serialised
+  // first: include_the_cereal_header_for() [with T = Opaque<3>]
   using Query = int;
-  Opaque answer(const int&) const;
+  Opaque<3> answer(const int&) const;
 };
 struct LocalIsUnused : Sound {  // error: a state with a Local needs
   using Local = int;
@@ -134,10 +140,10 @@ void use_all() {
   use<WithOwnId>(WithOwnId::Entry());
   use<WrongDigest>();
   use<HalfVersioned>();
-  use<OpaqueEntry>(Opaque());
+  use<OpaqueEntry>(Opaque<1>());
   simulate<NoEntry>();
   simulate<NoOutcome>();
   simulate<NoContext>();
   simulate<NoSnapshots>();
-  simulate<OpaqueEntry>(Opaque());
+  simulate<OpaqueEntry>(Opaque<1>());
 }

@@ -45,7 +45,8 @@ def compile_commands():
     """The sources and the flags of each command of the preset. Raises CalledProcessError."""
     subprocess.run(CONFIGURE, check=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     with open(f"{BUILD}/compile_commands.json", encoding="utf-8") as commands:
-        return [(sources_in(entry), flags_in(entry)) for entry in json.load(commands)]
+        readable = (entry for entry in json.load(commands) if "-freflection" not in entry["command"])
+        return [(sources_in(entry), flags_in(entry)) for entry in readable]
 
 
 def relative(path):

@@ -4,6 +4,8 @@
 #include <synod/simulation/check.hpp>
 #include <synod/simulation/compatibility.hpp>
 
+#include "support/orders.hpp"
+
 namespace synod::simulation::answer_versions_test {
 namespace {
 
@@ -69,6 +71,38 @@ TEST(AnswerVersions, OnlyAnAnswerThatReliesOnTheGuardIsRefusedAndOnlyBeforeTheUp
   EXPECT_THAT(refusal(Job<1>(), 0), HasSubstr("snapshot_version()"));
   EXPECT_EQ(refusal(Job<1>(), 1), "");
   EXPECT_EQ(refusal(Job<0>(), 0), "");
+}
+
+orders::Order any_order(Prng& prng) {
+  return {any_number(prng), prng.chance(0.7) ? orders::kUsualPrice : any_number(prng)};
+}
+
+// It sets the added field in its state before the upgrade.
+struct HastyShop : orders::Shop {
+  Outcome apply(const ApplyContext& context, const Entry& entry) {
+    return Shop::apply(context, {entry.books, 1});
+  }
+};
+
+TEST(AnswerVersions, AComparisonOfTwoReleasesAllowsAnAddedFieldUnlessItIsStoredTooEarly) {
+  EXPECT_EQ((find_incompatibility<orders::OldShop, orders::Shop>(any_order, any_order)), "");
+  EXPECT_THAT((find_incompatibility<orders::OldShop, HastyShop>(any_order)),
+              HasSubstr("check context.version before you set the field"));
+}
+
+template <class S>
+std::string trouble_in_upgrades() {
+  Faults faults;
+  EXPECT_TRUE(faults.parse("upgrade"));
+  const CheckResult result = check<S>(
+      {.seeds = 5, .faults = faults, .exactly = true, .entries = any_order, .queries = any_order});
+  return result ? "" : testing::PrintToString(result);
+}
+
+TEST(AnswerVersions, TheCheckOfRollingUpgradesDoesTheSame) {
+  EXPECT_EQ(trouble_in_upgrades<orders::Shop>(), "");
+  EXPECT_THAT(trouble_in_upgrades<HastyShop>(),
+              HasSubstr("check context.version before you set the field"));
 }
 
 }  // namespace

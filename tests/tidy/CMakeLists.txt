@@ -13,6 +13,8 @@ foreach(decoration IN LISTS decorations)
   file(GLOB_RECURSE more CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/decorations/${decoration}/include/*.hpp)
   list(APPEND headers ${more})
 endforeach()
+# This one needs C++26. Its test includes it first.
+list(FILTER headers EXCLUDE REGEX "/synod/reflection\\.hpp$")
 set(units "")
 foreach(header IN LISTS headers)
   string(REGEX REPLACE "^.*/include/" "" name ${header})

@@ -34,8 +34,7 @@
 namespace synod {
 
 // The type of the marks for an aggregate.
-class Serialized {
- public:
+struct Serialized {
   bool grows = false;  // Whether its serialize() ends with added_fields().
 };
 // Marks an aggregate whose fields never change.
@@ -44,8 +43,7 @@ inline constexpr Serialized kSerialized{.grows = false};
 inline constexpr Serialized kGrowing{.grows = true};
 
 // Marks a field that a later release has added to an aggregate with the mark kGrowing.
-class Since {
- public:
+struct Since {
   StateVersion version = 0;  // Of the state.
 };
 

@@ -12,6 +12,7 @@
 #include <synod/client.hpp>
 #include <synod/client_port.hpp>
 
+#include "support/orders.hpp"
 #include "support/shelves.hpp"
 #include "unit/journal/posix_support.hpp"
 
@@ -97,6 +98,16 @@ class ClientVersions : public ::testing::Test {
     options.stale = stale;
     return text_of(await<Number>([&](auto done) { client.async_ask(question, options, done); }));
   }
+  template <class S>
+  auto order(Client<S>& client, const S::Entry& entry) {
+    using Result = absl::StatusOr<typename S::Outcome>;
+    return await<Result>([&](auto done) { client.async_append(entry, done); });
+  }
+  template <class S>
+  auto quote(Client<S>& client, const S::Query& query) {
+    using Result = absl::StatusOr<typename S::Query>;
+    return await<Result>([&](auto done) { client.async_ask(query, done); });
+  }
 
  private:
   using Number = absl::StatusOr<std::int64_t>;
@@ -155,6 +166,53 @@ TEST_F(ClientVersions, ANewNodeServesTheNewKindsFromTheUpgradeOn) {
     EXPECT_EQ(append(client, Action::kClear), "0");
     EXPECT_EQ(append(unversioned, Action::kClear), "0");
     EXPECT_EQ(ask(client, Question::kClearings, true), "2");
+  });
+}
+
+TEST_F(ClientVersions, AnOldNodeRefusesAnAddedFieldUnlessItIsAtItsDefault) {
+  with_node<orders::OldShop>([&](auto& /*node*/) {
+    Client<orders::Shop> client = connect<orders::Shop>();
+    EXPECT_EQ(order(client, {3}).value(), orders::Order{3});
+    EXPECT_EQ(quote(client, {}).value(), orders::Order{3});
+    EXPECT_THAT(order(client, {3, 7}).status().ToString(), HasSubstr(kNodeIsOld));
+    EXPECT_THAT(quote(client, {0, 7}).status().ToString(), HasSubstr(kNodeIsOld));
+  });
+}
+
+// Sends bytes without their version, as the port for HTTP does.
+struct RawShop {
+  using Entry = Payload;
+  using Outcome = Payload;
+  using Query = Payload;
+  [[nodiscard]] static Payload answer(const Query& query) { return query; }
+};
+
+TEST_F(ClientVersions, ANewNodeTakesAnAddedFieldFromTheUpgradeOnAndServesOldClients) {
+  with_node<orders::OldShop>([&](auto& /*node*/) {
+    Client<orders::OldShop> client = connect<orders::OldShop>();
+    EXPECT_EQ(order(client, {1}).value().books, 1);
+  });
+  with_node<orders::Shop>([&](Node<orders::Shop>& node) {
+    Client<orders::Shop> client = connect<orders::Shop>();
+    Client<RawShop> raw = connect<RawShop>();
+    const orders::Order dear{1, 7};
+    Bytes bytes;
+    write_value(dear, bytes);
+    const auto own =
+        await<absl::StatusOr<orders::Order>>([&](auto done) { node.async_append(dear, done); });
+    for (const absl::Status& refusal :
+         {own.status(), order(client, dear).status(), quote(client, dear).status(),
+          order(raw, Payload::copy_of(bytes)).status(),
+          quote(raw, Payload::copy_of(bytes)).status()}) {
+      EXPECT_THAT(refusal.ToString(), HasSubstr(kClusterIsOld));
+    }
+    ASSERT_TRUE(
+        await<absl::StatusOr<VersionReport>>([&](auto done) { node.async_upgrade(done); }).ok());
+    EXPECT_EQ(order(client, dear).value(), (orders::Order{2, 14}));
+    EXPECT_EQ(quote(client, dear).value(), (orders::Order{2, 14}));
+    Client<orders::OldShop> old_client = connect<orders::OldShop>();
+    EXPECT_EQ(order(old_client, {1}).value().books, 3);
+    EXPECT_EQ(quote(old_client, {}).value().books, 3);
   });
 }
 
