@@ -59,6 +59,7 @@ PUBLIC = {
             " write_status machine_judge",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set entry_buffer guarded_archive guarded_types snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
+             " added_fields reflection query_calls"
              " apply_link outcomes/outcome_hash versioned_answer stand_in state_source state_voter protobuf_message value_format old_data/",
     "host": "asio_runtime initiation bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
@@ -70,7 +71,7 @@ PUBLIC = {
     "groups_client": "groups/group_client groups/group_port",
     "groups_admin": "groups/admin_port", "groups_monitor": "groups/monitor",
     "http": "http http/ json json_format json_protobuf",
-    "client": "admin_port client client_question client_port status_line",
+    "client": "admin_port client client_question client_port untyped_service status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
     "serve": "in_process_cluster serve",
     "config": "config settings", "groups_serve": "groups/serve", "groups_config": "groups/config",
@@ -100,7 +101,7 @@ NO_VALUES = (r"\w*(Options|Hooks|Limits|Kinds)|Tuning|DecorationChoice|TypeLoss|
              r"|TlsFiles|TlsLogin|User|ServerParts|NodeParts|HostContext|AppendRequest|ReadRequest|Command|Setting"
              r"|SettingValue|Number|StateArguments|AnswerOf|LocalOf|ValueFormat|SqlTuple|LoadedSnapshot"
              r"|InProcessParts|JsonFormat|WorkLaunch")
-WITHOUT_VALUES = r"/(detail|testing)/|/replica\.hpp"
+WITHOUT_VALUES = r"/(detail|testing)/|/(replica|reflection)\.hpp"
 # The members that a recording leaves out on purpose: pointers out of the replica, and the buffer of an answer.
 NOT_RECORDED = {"TapedApplication": ("state_", "voter_", "tape_", "text_")}
 SEEDED = "follow base protocol node wire requests journal state disk simulation decorations"

@@ -32,6 +32,7 @@
 #include <synod/detail/feed_source.hpp>
 #include <synod/detail/service/client_question.hpp>
 #include <synod/detail/service/node_handles.hpp>
+#include <synod/detail/service/untyped_service.hpp>
 #include <synod/fields.hpp>
 #include <synod/node.hpp>
 #include <synod/status.hpp>
@@ -40,45 +41,15 @@
 namespace synod {
 
 template <class S>
-class NodeService final : public ClientService {
+class NodeService final : public UntypedService {
   static_assert(check_kept_outcomes<S>());
 
  public:
   // May outlive the node: then every call fails.
   explicit NodeService(const Node<S>& node)
-      : adapter_(NodeHandles::adapter_of(node)), core_(node.core()) {}
+      : UntypedService(node.core()), adapter_(NodeHandles::adapter_of(node)) {}
 
-  // Not for applications.
-  [[nodiscard]] const NodeCorePtr& core() const { return core_; }
-  const std::string& name() const override { return core_->cluster_name(); }
-  ClusterId cluster() const override { return core_->cluster_id(); }
-  bool uses_tls() const override { return core_->uses_tls(); }
-  void on_refused(RefusalReason reason, std::string text) override {
-    core_->post(&NodeCore::on_client_refused, reason, std::move(text));
-  }
-  void administer(const std::string& user, const std::string& line,
-                  absl::AnyInvocable<void(std::string)> done) override {
-    AdminPort::log_command(*core_, "user " + user, line);
-    AdminPort::ask(core_, line, std::move(done));
-  }
-  void open_session(SessionOptions options,
-                    absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) override {
-    core_->post(&NodeCore::open_session, options, std::move(done));
-  }
-  void end_session(SessionId session, const Caller& caller,
-                   absl::AnyInvocable<void(absl::Status)> done) override {
-    core_->post(&NodeCore::end_session, session, caller, std::move(done));
-  }
   bool tells_users_apart() const override { return AsksForCallers<S> || AnswersByCaller<S>; }
-  void follow(RoundNum after, FollowOptions options, Done done) override {
-    follow_at(*link_to(core_), after, options,
-              [done = std::move(done)](const absl::StatusOr<FeedPage<Payload>>& page) mutable {
-                done(page.ok() ? absl::StatusOr<Payload>(to_payload(*page)) : page.status());
-              });
-  }
-  void ask_with_round(const Payload& bytes, ReadOptions options, Done done) override {
-    ask_observed(bytes, options, true, anonymous_client(), nullptr, std::move(done));
-  }
   void append(const Payload& bytes, AppendOptions options, Done done) override {
     DecodedEntryOf<S> entry{};
     if (std::string wrong = read(bytes, options.needs_version, entry); !wrong.empty()) {
@@ -92,7 +63,7 @@ class NodeService final : public ClientService {
     own.refusal =
         adapter::caught("version_of()", [&] { own.entry.tag = version_needed_by<S>(entry); });
     begin_encoded_append<EntryOf<S>>(
-        core_, *adapter_, std::move(own), options,
+        core(), *adapter_, std::move(own), options,
         [done = std::move(done)](StatusOrValue<OutcomeOf<S>> outcome) mutable {
           if constexpr (std::is_void_v<OutcomeOf<S>>) {
             done(outcome.ok() ? encoded(Silence()) : std::move(outcome));
@@ -100,9 +71,6 @@ class NodeService final : public ClientService {
             done(outcome.ok() ? encoded(*outcome) : std::move(outcome).status());
           }
         });
-  }
-  void ask(const Payload& bytes, ReadOptions options, Done done) override {
-    ask_observed(bytes, options, false, anonymous_client(), nullptr, std::move(done));
   }
   // As ask() or ask_with_round(). The observer may be null.
   void ask_observed(const Payload& bytes, ReadOptions options, bool with_round,
@@ -112,9 +80,9 @@ class NodeService final : public ClientService {
       std::string wrong = read(bytes, options.needs_version, query);
       if (wrong.empty()) wrong = query_detail::add_version<S>(query, options);
       if (!wrong.empty()) return done(append_request::invalid("the query: " + wrong));
-      ClientQuestion<S> question{std::move(query), caller, with_round, observer, core_.get()};
+      ClientQuestion<S> question{std::move(query), caller, with_round, observer, core().get()};
       if constexpr (LetsQueriesWait<S>) {
-        query_detail::begin_waiting(*core_, *adapter_, options, std::move(question), bytes.size(),
+        query_detail::begin_waiting(*core(), *adapter_, options, std::move(question), bytes.size(),
                                     std::move(done));
       } else {
         answer_after_read(std::move(question), options, std::move(done));
@@ -141,13 +109,17 @@ class NodeService final : public ClientService {
       };
       finish_read(*adapter, std::move(ready), timeout, answer, flatten);
     };
-    core_->post(&NodeCore::read, options, std::move(on_ready));
+    core()->post(&NodeCore::read, options, std::move(on_ready));
   }
   // Returns what is wrong. Bytes of a later version than this program's stay unread: the node
-  // refuses them, and names the versions.
+  // refuses them, and names the versions. It raises `needs` to what the added fields need.
   template <class Value>
-  static std::string read(const Payload& bytes, StateVersion needs, Value& value) {
-    return needs > versions_of<S>().newest.state ? "" : decode_value(bytes.bytes(), value);
+  static std::string read(const Payload& bytes, StateVersion& needs, Value& value) {
+    if (needs > versions_of<S>().newest.state) return "";
+    guarded::Growth growth;
+    std::string wrong = guarded::read(bytes.bytes(), value, growth);
+    needs = std::max(needs, growth.needed);
+    return wrong;
   }
   template <class Value>
   static absl::StatusOr<Payload> encoded([[maybe_unused]] const Value& value) {
@@ -160,7 +132,6 @@ class NodeService final : public ClientService {
   }
 
   StateAdapter<S>* adapter_;  // Owned by the core.
-  NodeCorePtr core_;
 };
 
 namespace client_detail {

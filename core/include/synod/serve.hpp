@@ -133,6 +133,8 @@ class ServerLife {
     std::optional<std::chrono::seconds> shutdown_max_of_groups = std::nullopt;
   };
 
+  // A context for one thread. To make one itself, a program would have to compile Asio's reactor.
+  [[nodiscard]] static std::shared_ptr<asio::io_context> make_context();
   // Sets the communicator and the storage in `options`, if they are null.
   ServerLife(asio::io_context& io, ServeOptions& options);
   ~ServerLife();
@@ -159,7 +161,8 @@ class ServerLife {
 // database, synod::arguments(…), or both.
 template <class S, class... ForState>
 [[nodiscard]] int serve(ServeOptions options, ServeHooks<S> hooks = {}, ForState... for_state) {
-  asio::io_context io(1);
+  const std::shared_ptr<asio::io_context> context = ServerLife::make_context();
+  asio::io_context& io = *context;
   ServerLife life(io, options);
   if (!life.prepare()) return kServerCannotStart;
   Node<S> node(io, std::move(options.node), std::move(options.communicator),

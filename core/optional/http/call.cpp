@@ -97,12 +97,13 @@ void Call::ask(ClientService& service, Duration within, const QueryObserverPtr& 
   if (waits_)
     return service.ask_observed(*query, options, false, caller_, observer, std::move(done_));
   report_.position.cluster = service.cluster();
+  const ToJson to_json = codec_->answer(query->bytes());
   service.ask_observed(*query, options, true, caller_, shared_from_this(),
-                       [self = shared_from_this()](absl::StatusOr<Payload> bytes) {
+                       [self = shared_from_this(), to_json](absl::StatusOr<Payload> bytes) {
                          if (!bytes.ok()) return self->done_(std::move(bytes));
                          auto answer = written_by_service<WithRound<Payload>>(*bytes);
                          self->report_.position.round = answer.round;
-                         self->answer(self->codec_->answer, std::move(answer.value));
+                         self->answer(to_json, std::move(answer.value));
                        });
 }
 

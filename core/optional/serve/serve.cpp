@@ -381,6 +381,10 @@ std::vector<Member> members_at(const std::vector<std::string>& addresses) {
   return members;
 }
 
+std::shared_ptr<asio::io_context> ServerLife::make_context() {
+  return std::make_shared<asio::io_context>(1);
+}
+
 ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
     : implementation_(std::make_unique<Implementation>(io, options)) {
   std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may end first.

@@ -72,8 +72,19 @@ struct Codec {
   ToJson followed = nullptr;                            // For an entry of the feed.
   bool answers_queries = false;                         // Otherwise the next two are null.
   FromJson query = nullptr;                             // For a query.
-  ToJson answer = nullptr;                              // For a query.
+  // For the answer to the query with these bytes.
+  ToJson (*answer)(std::span<const std::byte> query) = nullptr;
 };
+
+// The ToJson of the answer to a query. The node refuses a query that does not decode.
+template <class S>
+[[nodiscard]] ToJson to_json_of_answer([[maybe_unused]] std::span<const std::byte> bytes) {
+  typename S::Query query{};
+  if (AnswersByKind<S> && !decode_value(bytes, query).empty()) return nullptr;
+  return with_asked<S>(query, []<class Asked>(const Asked& /*asked*/) {
+    return to_json_of<OrSilence<typename AnswerOf<S, Asked>::Type>>();
+  });
+}
 
 // The Codec of the state S.
 template <class S>
@@ -90,7 +101,7 @@ template <class S>
               .answers_queries = AnswersQueries<S>};
   if constexpr (AnswersQueries<S>) {
     codec.query = from_json_of<typename S::Query>();
-    codec.answer = to_json_of<OrSilence<typename AnswerOf<S>::Type>>();
+    codec.answer = &to_json_of_answer<S>;
   }
   return codec;
 }
