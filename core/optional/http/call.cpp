@@ -11,6 +11,8 @@
 
 #include <synod/detail/bound_handler.hpp>
 
+#include "http/stored_keys.hpp"
+
 namespace synod::http_detail {
 namespace {
 
@@ -88,7 +90,9 @@ void Call::append(ClientService& service, const CallerPtr& caller, Duration with
     };
     translate(bytes, std::move(respond), std::move(done));
   };
-  service.append(*value_, options, std::move(on_outcome));
+  if (options.key.empty()) return service.append(*value_, options, std::move(on_outcome));
+  append_unless_stored(
+      {codec_->copy(service), *value_, order_.body, std::move(options), std::move(on_outcome)});
 }
 
 void Call::ask(ClientService& service, const CallerPtr& caller, Duration within,
@@ -104,7 +108,7 @@ void Call::ask(ClientService& service, const CallerPtr& caller, Duration within,
     auto answer = written_by_service<WithRound<Payload>>(*bytes);
     report_.position.round = answer.round;
     auto respond = [this, value = std::move(answer.value)]() mutable {
-      respond_with(codec_->answer, std::move(value));
+      respond_with(codec_->answer(value_->bytes()), std::move(value));
     };
     translate(bytes->size(), std::move(respond), std::move(done));
   };

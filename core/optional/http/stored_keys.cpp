@@ -65,12 +65,12 @@ void look_up_stored(const HostedNode& node, KeyedOrder order, bool has_caught_up
     if (auto answer = stored_answer(*replica, order)) return order.done(*std::move(answer));
     const ReplicaView view = replica->view();
     if (view.cluster_id != ClusterId() && view.version.format >= kEnvelopeFormat)
-      return order.kept.service->append(order.entry, order.options, std::move(order.done));
+      return order.service->append(order.entry, order.options, std::move(order.done));
   }
   if (has_caught_up) return order.done(to_status(Upgrades::too_early_for_keys()));
   ReadOptions options(kLinearizable);
   options.timeout = order.options.timeout;
-  const NodeCorePtr core = order.kept.core;
+  const NodeCorePtr core = order.service->core();
   core->post(&NodeCore::read, options, [own = std::move(order)](const absl::Status& read) mutable {
     if (read.ok()) return look_up_later(std::move(own), true);
     AppendError error = append_error(read).value_or(AppendError());
@@ -81,7 +81,7 @@ void look_up_stored(const HostedNode& node, KeyedOrder order, bool has_caught_up
 
 // The table may be read only on the node's strand, and outside of its turn.
 void look_up_later(KeyedOrder order, bool has_caught_up) {
-  const NodeCorePtr core = order.kept.core;
+  const NodeCorePtr core = order.service->core();
   auto& node = dynamic_cast<HostedNode&>(*core);
   node.run([&node, own = std::move(order), has_caught_up]() mutable {
     look_up_stored(node, std::move(own), has_caught_up);

@@ -10,7 +10,7 @@ namespace synod::http_detail {
 
 // An append with a key, as a request has brought it.
 struct KeyedOrder {
-  KeptService kept;
+  std::unique_ptr<UntypedService> service;
   Payload entry;
   Payload body;
   AppendOptions options;  // With a key and a caller.

@@ -102,6 +102,10 @@ class HostedNode final : public NodeCore,
   void throw_later(std::exception_ptr thrown) override;
   // An error unless the node runs.
   [[nodiscard]] absl::StatusOr<NodeLink::Decorations> decorations() const;
+  // For reading the table of origins. It is null unless the node takes requests.
+  [[nodiscard]] const protocol::Replica* replica() const {
+    return takes_requests() ? runner_->replica() : nullptr;
+  }
   void status(Done<NodeStatus> done) override;
   [[nodiscard]] NodeStatus status_without_digest() const override;
   [[nodiscard]] ReplicaView view() const override;
