@@ -5,6 +5,7 @@
 
 #include <synod/admin_port.hpp>
 #include <synod/detail/feed_source.hpp>
+#include <synod/detail/typed_append.hpp>
 #include <synod/fields.hpp>
 #include <synod/node_link.hpp>
 
