@@ -114,7 +114,7 @@ PARTS = [
                           f" {headers('feed sql sql_state sqlite database')}"
                           f" {cases('ledger sql')}"),
     Group("short-http", "core/optional/http core/optional/client/client_gate.?pp"
-                        f" core/optional/client/client_port.cpp {headers('http json*')} core/include/synod/http"
+                        f" core/optional/client/*port*.cpp {headers('http json*')} core/include/synod/http"
                         " tests/unit/http tests/programs/http docs/formats/client.md"),
     Group("short-jobs", f"examples/jobs tests/programs/jobs {headers('leader_work in_process_cluster')}"),
     Group("short-rocksdb", "core/optional/rocksdb core/optional/database tests/unit/rocksdb"
