@@ -25,7 +25,6 @@ const char* const kUsage =
     "  --cluster N[:P/A]   N nodes, with quorums of P promises and A acceptances (majorities)\n"
     "  --roles             most nodes only accept; adds two proposers and a learner; a quorum "
     "founds\n"
-    "  --founding RULE     all: all founders found the cluster; quorum: the same as --roles (all)\n"
     "  --entries N         number of appends before the cluster is healed (500)\n"
     "  --concurrency N     rounds in progress at once (8)\n"
     "  --faults LIST       fault classes that may strike: a,b,c, all,no-a or none (all)\n"
@@ -150,11 +149,6 @@ std::vector<tools::Flag> flags_with_values(Arguments& arguments) {
        }},
       {"--strikes", "numbers separated by commas, or none",
        [&](std::string_view text) { return parse_strikes(text, options); }},
-      {"--founding", "all or quorum",
-       [&](std::string_view text) {
-         options.replica.found_by_quorum = text == "quorum";
-         return text == "quorum" || text == "all";
-       }},
       {"--mutant", "a mutant that this build has (--mutants lists them)", choose_mutant},
       {"--until", "a time like 2s, 1500ms or 90us",
        [&](std::string_view text) { return parse_time(text, options.until); }},

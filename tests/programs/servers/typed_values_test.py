@@ -243,12 +243,12 @@ class Tools(FlagCase):
                         (EXAMPLES / "chat/synod-chat-server", "-i0", "-c1", f"--port={port}", "--data-dir=link")):
             self.assertRegex(self.call(*command).stderr, "is a link to|dead link", command)
 
-    def test_the_last_founding_rule_counts(self):
-        def run(*rules):
-            flags = (f"--founding={rule}" for rule in rules)
-            return self.call(SYNOD, "simulate", "--entries=3", "--faults=none", *flags).stdout
-        self.assertEqual(run("quorum", "all"), run("all"))
-        self.assertNotEqual(run("quorum"), run("all"))
+    def test_the_last_value_of_a_flag_counts(self):
+        def run(*counts):
+            flags = (f"--entries={count}" for count in counts)
+            return self.call(SYNOD, "simulate", "--faults=none", *flags).stdout
+        self.assertEqual(run(9, 3), run(3))
+        self.assertNotEqual(run(9), run(3))
 
 
 class Scripts(FlagCase):

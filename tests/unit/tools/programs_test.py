@@ -54,7 +54,6 @@ class Spellings(Case):
                 ("synod-journal recover a --into b --into c", "--into needs one new directory, not `c`"),
                 ("synod-replay --trace", "a recording is missing"),
                 ("synod-replay a --last nan", "--last needs a number of seconds above 0"),
-                ("synod-simulate --founding some", "--founding needs all or quorum"),
                 ("synod-simulate 7", "unknown flag 7"),
                 ("synod-simulate --until 1000000000001s", "--until needs a time")]:
             with self.subTest(words):
@@ -144,11 +143,9 @@ class Journals(Case):
 
 
 class Simulations(Case):
-    def test_the_founding_rules_of_the_first_release(self):
+    def test_roles_give_another_run(self):
         def run(*words):
             return self.call("synod-simulate", "--entries", "3", "--faults", "none", "--trace", *words)[:2]
-        self.assertEqual(run("--founding", "all"), run())
-        self.assertEqual(run("--founding", "quorum"), run("--roles"))
         self.assertNotEqual(run("--roles"), run())
 
     def test_each_printed_run_has_its_fields(self):
