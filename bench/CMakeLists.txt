@@ -53,8 +53,14 @@ if(TARGET synod::sqlite AND TARGET synod::rocksdb AND TARGET synod::config)
     SOURCES disk_bench.cpp disk/clients.cpp disk/local.cpp disk/node.cpp
     DEPENDS synod::config synod::rocksdb synod::sqlite SQLite3::SQLite3)
 endif()
-if(TARGET synod::http AND TARGET synod::config)
-  synod_add_benchmark(synod-bench-http SOURCES http_bench.cpp DEPENDS synod::config synod::http absl::strings)
+if(SYNOD_EXAMPLES AND TARGET synod::http AND TARGET synod::groups_config AND TARGET synod::sqlite
+   AND TARGET synod::rocksdb)
+  synod_add_benchmark(synod-bench-width
+    SOURCES width_bench.cpp
+    DEPENDS synod::config synod::follow synod::groups_client synod::groups_config synod::http synod::rocksdb
+            synod::sqlite synod::tls OpenSSL::SSL)
+  # All programs that width.py starts.
+  add_custom_target(width DEPENDS synod-bench-width synod-calculator synod-command synod-sql synod-store)
 endif()
 
 find_library(HIREDIS_LIBRARY hiredis)
