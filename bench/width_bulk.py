@@ -106,6 +106,7 @@ def piped_sql(rig: Rig, count: int) -> list[Figure]:
 
 
 def tools(rig: Rig, megabytes: int) -> list[Figure]:
+    """Linux counts the memory of this script into the peak of each child, also into that of the control."""
     cluster, backup = Cluster(rig, "pieces", count=1), rig.folder / "backup"
     cluster.fill(megabytes * 100, 10_000)
     node = cluster.leader()
@@ -115,7 +116,7 @@ def tools(rig: Rig, megabytes: int) -> list[Figure]:
     run("sync", "--file-system", backup)
     copy = run("sh", "-c", "cp -r --reflink=never backup copy && sync --file-system copy", cwd=rig.folder)
     usages = {name: rig.synod("journal", name, node.directory) for name in ("verify", "inspect")}
-    usages["restore"] = rig.synod("restore", backup, "--into", rig.folder / "restored")
+    usages["restore"] = rig.synod("restore", *backup.glob("backup-*"), "--into", rig.folder / "restored")
     return [*(Figure(f"MB of memory, {name}", usage.megabytes, copy.megabytes, TOOL_MEGABYTES / copy.megabytes)
               for name, usage in usages.items()),
             *(Figure(f"seconds, {name}", usage.seconds, copy.seconds, 3 if name == "restore" else None)
