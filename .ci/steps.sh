@@ -131,7 +131,7 @@ build_release() {
 
 step_build_bench() (
   . examples/common/build.sh
-  build_release bench/all synod-calculator synod-abcast synod-store && synod_build calculator synod-calculator demo
+  build_release bench/all width synod-abcast && synod_build calculator synod-calculator demo
 )
 
 # The scripts of the broadcast and the calculator, as their pages say.
@@ -154,6 +154,12 @@ step_bench() (
   "$programs-cluster" --seconds 0.05 --warm 0.05 --repeats 1 --tries 1
   "$programs-reads"
   "$programs-groups" 50 0.1
+  # Installing the package would start a service.
+  . core/cmake/install-packages.sh
+  [ -x build/etcd/usr/bin/etcd ] || synod_unpack_package etcd-server build/etcd
+  # It mostly waits for clusters to start, so it runs beside the next ones.
+  bench/width.py build/bench --brief --etcd build/etcd/usr/bin/etcd &
+  width=$!
   rm -rf build/large-state
   "$programs-large-state" 8 20 build/large-state
   for database in sqlite rocksdb; do
@@ -171,11 +177,7 @@ step_bench() (
   bench/store.py "$store" large 100000
   bench/store.py "$store" applications 50 1
   bench/store.py "$store" against "$store" 1000 1
-  # Installing the package would start a service.
-  . core/cmake/install-packages.sh
-  [ -x build/etcd/usr/bin/etcd ] || synod_unpack_package etcd-server build/etcd
-  bench/etcd.py "$store" build/etcd/usr/bin/etcd --requests 10 --rounds 1
-  bench/http_rate.py "$programs-http" build/etcd/usr/bin/etcd --requests 10 --rounds 1
+  wait "$width"
   bench/gray.py build/bench/examples/calculator/synod-calculator build/etcd/usr/bin/etcd --rows proxy read-far --jobs 4
 )
 
