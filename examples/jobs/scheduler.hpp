@@ -18,19 +18,41 @@ struct Job {
   void serialize(auto& archive) { archive(CEREAL_NVP(id), CEREAL_NVP(attempt), CEREAL_NVP(text)); }
 };
 
+enum class Refusal : std::uint8_t { kNoJob, kNotClaimed };
+constexpr std::array<std::string_view, 2> json_names(Refusal) { return {"no-job", "not-claimed"}; }
+constexpr int http_status(Refusal refusal) { return refusal == Refusal::kNoJob ? 404 : 409; }
+
+// Gives a kind of entry a result of its own. Stored outcomes must keep their bytes.
+template <Refusal kRefusal>
+struct Command {
+  using Result = std::expected<Job, Refusal>;
+  auto entry(this const auto& self) { return self; }
+  static Result project(const std::optional<Job>& job) {
+    return job ? Result(*job) : std::unexpected(kRefusal);
+  }
+};
+
 struct Submit {
+  using Result = Job;
+  Submit entry() const { return *this; }
+  static Job project(const std::optional<Job>& job) { return job.value(); }
   std::string text;
   void serialize(auto& archive) { archive(CEREAL_NVP(text)); }
 };
-struct Claim {
+struct Claim : Command<Refusal::kNoJob> {
   std::uint32_t seconds = 0;
   void serialize(auto& archive) { archive(CEREAL_NVP(seconds)); }
 };
-struct Finish : Job {};
+struct Finish : Job, Command<Refusal::kNotClaimed> {};
 struct Delivered : Job {};
 
+// As a query, it waits until a job is at that stage, and returns the oldest one.
 enum class Stage : std::uint8_t { kQueue, kOutbox };
 constexpr std::array<std::string_view, 2> json_names(Stage) { return {"queue", "outbox"}; }
+constexpr std::string_view json_key(Stage) { return "first_in"; }
+struct Count {
+  void serialize(auto& archive) { synod::added_fields(archive, *this); }
+};
 
 class Scheduler {
  public:
@@ -39,11 +61,7 @@ class Scheduler {
   // Since version 1, a restore repeats no id, and the callers are checked.
   static constexpr synod::StateVersion kVersion = 1;
   static synod::StateVersion version_of(const Entry& /*entry*/) { return 0; }
-  // Waits until a job is at that stage, and returns the oldest one.
-  struct Query {
-    Stage first_in = Stage::kQueue;
-    void serialize(auto& archive) { archive(CEREAL_NVP(first_in)); }
-  };
+  using Query = std::variant<Stage, Count>;
 
   Outcome apply(const synod::CallContext& context, const Entry& entry) {
     return std::visit([&](const auto& kind) { return run(context, kind); }, entry);
@@ -58,18 +76,19 @@ class Scheduler {
       workers_.erase(put(context, Stage::kQueue, claims_.extract(claims_.begin()).mapped()).id);
   }
 
-  [[nodiscard]] std::optional<synod::QueryTopic> waits_for(const Query& query) const {
-    if (at(query.first_in).empty()) return topic_of(query.first_in);
+  [[nodiscard]] std::optional<synod::QueryTopic> waits_for(Stage stage) const {
+    if (at(stage).empty()) return topic_of(stage);
     return std::nullopt;
   }
-  [[nodiscard]] Job answer(const Query& query) const { return at(query.first_in).begin()->second; }
+  [[nodiscard]] Job answer(Stage stage) const { return at(stage).begin()->second; }
+  [[nodiscard]] std::size_t answer(const Count& /*count*/) const { return queue_.size(); }
 
   void serialize(auto& archive) {
     archive(last_id_, queue_, claims_, outbox_);
     if (synod::snapshot_version(archive) >= 1) archive(workers_);
   }
 
- private:
+ protected:
   using Jobs = std::map<std::uint64_t, Job>;  // By id.
 
   Outcome run(const synod::ApplyContext& context, const Submit& submit) {
@@ -107,9 +126,7 @@ class Scheduler {
   [[nodiscard]] const Jobs& at(Stage stage) const {
     return stage == Stage::kQueue ? queue_ : outbox_;
   }
-  static synod::QueryTopic topic_of(Stage stage) {
-    return stage == Stage::kQueue ? "job" : "result";
-  }
+  static synod::QueryTopic topic_of(Stage stage) { return std::to_underlying(stage); }
 
   std::uint64_t last_id_ = 0;
   Jobs queue_;

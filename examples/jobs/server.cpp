@@ -12,7 +12,7 @@ namespace {
 
 using asio::use_awaitable;
 using asio::ip::tcp;
-using jobs::Scheduler;
+using jobs::Scheduler, jobs::Stage;
 
 // Sends one line, and waits for the receiver's "ok". It throws if that does not come.
 asio::awaitable<void> send(const tcp::endpoint& receiver, std::uint64_t token,
@@ -27,9 +27,8 @@ asio::awaitable<void> send(const tcp::endpoint& receiver, std::uint64_t token,
 
 asio::awaitable<absl::Status> send_outbox(synod::Node<Scheduler>& node, synod::LeaderTerm term,
                                           const tcp::endpoint& receiver) {
-  const Scheduler::Query query{jobs::Stage::kOutbox};
   while (true) {
-    const auto job = co_await node.async_ask(query, synod::kLinearizable, use_awaitable);
+    const auto job = co_await node.async_ask(Stage::kOutbox, synod::kLinearizable, use_awaitable);
     if (absl::IsDeadlineExceeded(job.status())) continue;
     if (!job.ok()) co_return job.status();
     co_await send(receiver, term.token, *job);

@@ -8,7 +8,7 @@ if __name__ == "__main__":
     nodes = sys.argv[2:]
     with open(sys.argv[1], encoding="utf-8") as results:
         for text in sys.stdin:
-            job, line = call(nodes, "/append", {"Submit": {"text": text.rstrip("\n")}}), ""
+            job, line = call(nodes, "/append/Submit", {"text": text.rstrip("\n")}), ""
             while not line.startswith(f"job {job['id']},"):
                 print(line := results.readline(), end="", flush=True)
                 time.sleep(0 if line else 0.02)

@@ -3,39 +3,39 @@
 import contextlib
 import http.client
 import json
+import secrets
 import sys
 import time
-import uuid
 from typing import Any
 
 CLAIM_SECONDS = 30
-NODE_SECONDS = 10  # How long one node may try or wait.
 TRY_AGAIN = (429, 503, 504, 507)
 
 
 def call(nodes: list[str], route: str, body: object) -> Any:
     """Tries one node after the other. All tries have the same key, so an entry takes effect once."""
-    headers = {"Content-Type": "application/json", "Idempotency-Key": str(uuid.uuid4())}
+    now, noise = f"{time.time_ns() // 10**6:012x}", secrets.token_hex(9)
+    key = f"{now[:8]}-{now[8:]}-7{noise[:3]}-8{noise[3:6]}-{noise[6:]}"  # Python 3.14 has uuid.uuid7() for this.
+    headers = {"Content-Type": "application/json", "Idempotency-Key": key}
     while True:
-        connection = http.client.HTTPConnection(nodes[0], timeout=NODE_SECONDS + 2)
+        connection = http.client.HTTPConnection(nodes[0], timeout=12)  # A node tries or waits for ten seconds.
         with contextlib.closing(connection), contextlib.suppress(OSError, http.client.HTTPException):
-            connection.request("POST", f"{route}?timeout={NODE_SECONDS}s", json.dumps(body), headers)
+            connection.request("POST", route, json.dumps(body), headers)
             response = connection.getresponse()
-            if response.status == 200:
-                return json.load(response)
+            reply = json.load(response)
+            if response.status == 200 or "error" in reply:  # The state's own errors are final, and give None.
+                return reply if response.status == 200 else None
             if response.status not in TRY_AGAIN:
-                sys.exit(f"{nodes[0]} refuses the request: {response.read().decode()}")
+                sys.exit(f"{nodes[0]} refuses the request: {reply}")
         nodes.append(nodes.pop(0))
         time.sleep(0.1)
 
 
 def main(nodes: list[str]) -> None:
     while True:
-        call(nodes, "/query", {"first_in": "queue"})
-        if job := call(nodes, "/append", {"Claim": {"seconds": CLAIM_SECONDS}}):
-            # A text that is not UTF-8 arrives as {"base64": …}.
-            result = job["text"].upper() if isinstance(job["text"], str) else "NOT TEXT"
-            call(nodes, "/append", {"Finish": job | {"text": result}})
+        call(nodes, "/query/first_in", "queue")
+        if job := call(nodes, "/append/Claim", {"seconds": CLAIM_SECONDS}):
+            call(nodes, "/append/Finish", job | {"text": job["text"].upper()})
 
 
 if __name__ == "__main__":

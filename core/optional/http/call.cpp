@@ -11,6 +11,7 @@
 
 #include <synod/detail/bound_handler.hpp>
 
+#include "http/openapi.hpp"
 #include "http/stored_keys.hpp"
 
 namespace synod::http_detail {
@@ -23,20 +24,24 @@ constexpr std::uint64_t kEventsBytes = 64u << 10;  // Of the entries of one call
 // The node's thread translates values up to this size itself.
 constexpr std::size_t kQuickBytesMax = 32u << 10;
 
-absl::StatusOr<std::string> json_of_value(ToJson to_json, const Payload& value,
-                                          std::size_t bytes_max = SIZE_MAX) {
-  return json::write_text(
-      [&](json::Writer& writer) {
-        to_json != nullptr ? to_json(value.bytes(), writer) : writer.bytes(value.bytes());
-      },
-      bytes_max);
+// Clusters store what depends on it, so no release may compute another.
+std::uint64_t lasting_hash_of(std::string_view text) {
+  std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
+  SHA256(reinterpret_cast<const unsigned char*>(text.data()), text.size(), digest.data());
+  return ByteReader(std::as_bytes(std::span(digest))).u64();
 }
 
-// Clusters store it, so no release may compute another.
-std::uint64_t hash_of_body(const Payload& body) {
-  std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
-  SHA256(reinterpret_cast<const unsigned char*>(body.bytes().data()), body.size(), digest.data());
-  return ByteReader(std::as_bytes(std::span(digest))).u64();
+// Two kinds of entry may have the same body.
+std::uint64_t hash_of_request(const std::string& kind, const Payload& body) {
+  return lasting_hash_of(body.text()) + (kind.empty() ? 0 : lasting_hash_of(kind));
+}
+
+std::string why_no_kind(const std::vector<Operation>& operations) {
+  if (operations.empty()) return "this state answers no queries";
+  if (operations.size() == 1) return "this route has no kinds";
+  std::string why = "the kinds of this route are";
+  for (const Operation& each : std::span(operations).subspan(1)) why += " " + each.kind;
+  return why;
 }
 
 // The payloads of the result share `bytes`.
@@ -65,6 +70,7 @@ void Call::run(ClientService& service, const CallerPtr& caller, Duration within,
     return done(absl::UnimplementedError("synod::http_for() does not name the type of this state"));
   if (std::exchange(codec_, &*found) != &*found) value_.reset();
   if (route().action == Action::kFeed) return follow(service, within, observer, std::move(done));
+  if (route().action == Action::kDescription) return describe(std::move(done));
   // The service lives only during this run, so it gets a large body in the next one.
   if (!value_.has_value() && body_bytes() > kQuickBytesMax)
     return translate(body_bytes(), [this] { read_body(); }, std::move(done));
@@ -86,7 +92,7 @@ void Call::append(ClientService& service, const CallerPtr& caller, Duration with
     if (!outcome.ok()) return done(std::move(outcome));
     const std::size_t bytes = outcome->size();
     auto respond = [this, value = *std::move(outcome)]() mutable {
-      respond_with(codec_->outcome, std::move(value));
+      respond_with(std::move(value));
     };
     translate(bytes, std::move(respond), std::move(done));
   };
@@ -108,7 +114,7 @@ void Call::ask(ClientService& service, const CallerPtr& caller, Duration within,
     auto answer = written_by_service<WithRound<Payload>>(*bytes);
     report_.position.round = answer.round;
     auto respond = [this, value = std::move(answer.value)]() mutable {
-      respond_with(codec_->answer(value_->bytes()), std::move(value));
+      respond_with(std::move(value));
     };
     translate(bytes->size(), std::move(respond), std::move(done));
   };
@@ -131,6 +137,15 @@ void Call::follow(ClientService& service, Duration within, const QueryObserverPt
   service.follow(after.round,
                  {waits ? kEventsPause : Duration::zero(), kEventsBytes, within, after.cluster},
                  observer, std::move(on_page));
+}
+
+// The default values of a state's types may be large, so the node's thread does not make them.
+void Call::describe(Done done) {
+  auto respond = [this] {
+    const std::string text = openapi_of(*codec_, route().group != 0) + '\n';
+    report_.response = order_.envelope.with(Code::kOk, kJsonType, text);
+  };
+  translate(SIZE_MAX, std::move(respond), std::move(done));
 }
 
 // The request stays in progress meanwhile, so the port's limits cover the work that waits. Any
@@ -165,11 +180,14 @@ void Call::translate(std::size_t bytes, absl::AnyInvocable<void()> work, Done do
 
 void Call::read_body() {
   const bool is_query = route().action == Action::kQuery;
-  if (is_query && !codec_->answers_queries) {
-    report_.problem = {Code::kNotFound, "this state answers no queries"};
+  const std::vector<Operation>& operations = is_query ? codec_->queries : codec_->appends;
+  const auto found = std::ranges::find(operations, route().kind, &Operation::kind);
+  if (found == operations.end()) {
+    report_.problem = {Code::kNotFound, why_no_kind(operations)};
     return;
   }
-  const FromJson from_json = is_query ? codec_->query : codec_->entry;
+  operation_ = &*found;
+  const FromJson from_json = found->read;
   const bool is_blank = is_query && body_bytes() == 0;
   if (!is_blank && (route().media == Media::kJson) != (from_json != nullptr)) {
     report_.problem = {
@@ -177,7 +195,7 @@ void Call::read_body() {
         "this body must be " + std::string(from_json != nullptr ? kJsonType : kBytesType)};
     return;
   }
-  if (!route().key.empty()) body_hash_ = hash_of_body(order_.body);
+  if (!route().key.empty()) body_hash_ = hash_of_request(route().kind, order_.body);
   if (from_json == nullptr) {
     value_ = order_.body;
     return;
@@ -194,10 +212,17 @@ void Call::read_body() {
   }
 }
 
-void Call::respond_with(ToJson to_json, Payload value) {
+void Call::respond_with(Payload value) {
+  const std::vector<Reply>& replies = operation_->replies;
+  const ToJson to_json =
+      replies[replies.size() > 1 ? codec_->place_of_query(value_->bytes()) : 0].write;
   absl::StatusOr<std::string> text = std::string();
-  if (to_json != nullptr)
-    text = json_of_value(to_json, std::exchange(value, {}), order_.answer_bytes_max);
+  NamedStatus named;
+  if (to_json != nullptr) {
+    text = json::write_text([&](json::Writer& writer) { named = to_json(value.bytes(), writer); },
+                            order_.answer_bytes_max);
+    value = {};
+  }
   if (absl::IsResourceExhausted(text.status()) || value.size() > order_.answer_bytes_max) {
     return report_failure(
         std::format("the response exceeds the node's memory, or {} bytes: ask for less, or raise "
@@ -208,6 +233,12 @@ void Call::respond_with(ToJson to_json, Payload value) {
   const std::string headers = route().action == Action::kQuery
                                   ? "Synod-Position: " + to_string(report_.position) + "\r\n"
                                   : "";
+  if (named.has_value()) {
+    const Code code = code_of_state_error(*named);
+    *text = json_of_state_error(code, *text);
+    report_.response = order_.envelope.with(code, kProblemType, *text += '\n', headers);
+    return;
+  }
   report_.response = to_json != nullptr
                          ? order_.envelope.with(Code::kOk, kJsonType, *text += '\n', headers)
                          : order_.envelope.with(Code::kOk, kBytesType, value.text(), headers);
@@ -222,7 +253,10 @@ void Call::respond_with_events(const FeedPage<Payload>& page) {
   };
   RoundNum through = page.through;
   for (const Followed<Payload>& each : page.entries) {
-    const absl::StatusOr<std::string> text = json_of_value(codec_->followed, each.entry);
+    const absl::StatusOr<std::string> text = json::write_text([&](json::Writer& writer) {
+      if (codec_->followed == nullptr) return writer.bytes(each.entry.bytes());
+      codec_->followed(each.entry.bytes(), writer);
+    });
     if (!text.ok() && events.empty()) {
       return report_failure("the entry of round " + to_string(each.round) + ": " +
                             std::string(text.status().message()));

@@ -62,20 +62,22 @@ class Call final : public client_detail::Errand, public std::enable_shared_from_
   void ask(ClientService& service, const CallerPtr& caller, Duration within,
            const QueryObserverPtr& observer, Done done);
   void follow(ClientService& service, Duration within, const QueryObserverPtr& observer, Done done);
+  void describe(Done done);
   // Does `work` for a value of this size, and then ends the run.
   void translate(std::size_t bytes, absl::AnyInvocable<void()> work, Done done);
-  // Sets `value_`, or reports a problem.
+  // Sets `operation_` and `value_`, or reports a problem.
   void read_body();
   // Every outcome and every answer becomes a response here.
-  void respond_with(ToJson to_json, Payload value);
+  void respond_with(Payload value);
   void respond_with_events(const FeedPage<Payload>& page);
   void report_failure(std::string why);
 
   const std::shared_ptr<const Site> site_;
   const Order order_;
   const Codec* codec_ = nullptr;
-  std::optional<Payload> value_;  // The bytes of the body's value, by `codec_`.
-  std::uint64_t body_hash_ = 0;   // Only with a key.
+  const Operation* operation_ = nullptr;  // One of `codec_`.
+  std::optional<Payload> value_;          // The bytes of the body's value, by `codec_`.
+  std::uint64_t body_hash_ = 0;           // Only with a key.
   Report report_;
 };
 

@@ -1,5 +1,9 @@
 #include "http/problem.hpp"
 
+#include <algorithm>
+#include <array>
+#include <format>
+
 #include <synod/http/detail/json_text.hpp>
 #include <synod/status.hpp>
 #include <synod/text.hpp>
@@ -152,6 +156,20 @@ std::string json_of(const Problem& problem) {
   }
   out.finish();
   return text;
+}
+
+// Clients and proxies repeat a request after these statuses and after 5xx, or expect a header that
+// the state cannot give.
+Code code_of_state_error(std::int64_t named) {
+  constexpr std::array<std::int64_t, 8> kReserved = {401, 405, 407, 408, 421, 425, 426, 429};
+  const bool is_free = named >= 400 && named < 500 && !std::ranges::contains(kReserved, named);
+  return is_free ? static_cast<Code>(named) : Code::kUnprocessable;
+}
+
+// It has no fate, which would tell a client that the entry did what it asked for.
+std::string json_of_state_error(Code code, std::string_view error) {
+  return std::format(R"({{"type":"{}","title":"Refused by the state","status":{},"error":{}}})",
+                     kStateErrorType, static_cast<int>(code), error);
 }
 
 }  // namespace synod::http_detail

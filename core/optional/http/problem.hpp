@@ -13,6 +13,10 @@
 
 namespace synod::http_detail {
 
+// The `type` of a problem that the state has returned. No other problem has a type.
+inline constexpr const char* kStateErrorType = "urn:synod:state-error";
+
+// A state may name further statuses.
 enum class Code : std::uint16_t {
   kOk = 200,
   kNoContent = 204,
@@ -54,5 +58,10 @@ struct Problem {
 [[nodiscard]] Problem problem_of(const absl::Status& status);
 // One line of application/problem+json.
 [[nodiscard]] std::string json_of(const Problem& problem);
+
+// The status for an error that the state has returned, and for which it names this one.
+[[nodiscard]] Code code_of_state_error(std::int64_t named);
+// One line of application/problem+json. `error` is JSON.
+[[nodiscard]] std::string json_of_state_error(Code code, std::string_view error);
 
 }  // namespace synod::http_detail

@@ -5,6 +5,8 @@
 #include <initializer_list>
 #include <span>
 
+#include "http/route.hpp"
+
 namespace synod::http_detail {
 namespace {
 
@@ -62,8 +64,7 @@ Bytes Envelope::with(Problem problem) const {
       problem.kind != AppendErrorKind::kReused)
     problem.fate = Fate::kUnknown;
   if (may_be_repeat && problem.code == Code::kTooManyRequests) problem.code = Code::kUnavailable;
-  return with(problem.code, "application/problem+json", json_of(problem) + '\n',
-              headers_for(problem));
+  return with(problem.code, kProblemType, json_of(problem) + '\n', headers_for(problem));
 }
 
 Bytes Envelope::for_preflight() const {

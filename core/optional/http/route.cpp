@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <format>
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/escaping.h>
@@ -39,9 +40,11 @@ bool is_get_or_head(const HttpRequest& request) {
   return request.method == "GET" || request.method == "HEAD";
 }
 
+bool takes_body(Action action) { return action == Action::kAppend || action == Action::kQuery; }
+
 std::string_view methods_of(Action action) {
   if (action == Action::kAppend) return "POST, OPTIONS";
-  return action == Action::kFeed ? "GET, HEAD, OPTIONS" : "GET, HEAD, POST, OPTIONS";
+  return takes_body(action) ? "GET, HEAD, POST, OPTIONS" : "GET, HEAD, OPTIONS";
 }
 
 std::optional<Problem> read_path(std::string_view path, bool serves_groups, Route& route) {
@@ -52,14 +55,19 @@ std::optional<Problem> read_path(std::string_view path, bool serves_groups, Rout
         std::from_chars(path.data(), path.data() + path.size(), route.group).ptr;
     path.remove_prefix(static_cast<std::size_t>(end - path.data()));
   }
-  route.action = path == "/append" ? Action::kAppend
-                 : path == "/feed" ? Action::kFeed
-                                   : Action::kQuery;
-  const bool is_known = route.action != Action::kQuery || path == "/query";
+  const std::string_view first = path.substr(0, path.find('/', 1));
+  if (path.size() > first.size()) route.kind = percent_decoded(path.substr(first.size() + 1));
+  route.action = first == "/append"         ? Action::kAppend
+                 : first == "/feed"         ? Action::kFeed
+                 : first == "/openapi.json" ? Action::kDescription
+                                            : Action::kQuery;
+  const bool is_known = (route.action != Action::kQuery || first == "/query") &&
+                        (path == first || (takes_body(route.action) && !route.kind.empty()));
   if (is_known && serves_groups == (route.group != 0)) return std::nullopt;
-  const std::string before = serves_groups ? " /groups/ID/" : " /";
-  return Problem{Code::kNotFound, "the routes are POST" + before + "append, POST" + before +
-                                      "query and GET" + before + "feed"};
+  return Problem{Code::kNotFound,
+                 std::format("the routes are POST {0}/append, POST {0}/query, GET {0}/feed and "
+                             "GET {0}/openapi.json",
+                             serves_groups ? "/groups/ID" : "")};
 }
 
 std::optional<Problem> read_position(std::string_view text, Route& route) {
@@ -120,13 +128,13 @@ std::variant<Route, Problem> route_of(const HttpRequest& request, bool serves_gr
   Route route;
   std::string_view rest = request.target;
   if (auto problem = read_path(take_until(rest, '?'), serves_groups, route)) return *problem;
-  const bool fits = (request.method == "POST" && route.action != Action::kFeed) ||
+  const bool fits = (request.method == "POST" && takes_body(route.action)) ||
                     (is_get_or_head(request) && route.action != Action::kAppend);
   if (!fits) {
-    return Problem{.code = Code::kMethodNotAllowed,
-                   .detail = route.action == Action::kFeed ? "use GET for this route"
-                                                           : "use POST for this route",
-                   .allowed = methods_of(route.action)};
+    return Problem{
+        .code = Code::kMethodNotAllowed,
+        .detail = takes_body(route.action) ? "use POST for this route" : "use GET for this route",
+        .allowed = methods_of(route.action)};
   }
   while (!rest.empty()) {
     std::string_view value = take_until(rest, '&');

@@ -19,12 +19,14 @@ namespace synod::http_detail {
 
 inline constexpr std::string_view kJsonType = "application/json";
 inline constexpr std::string_view kBytesType = "application/octet-stream";
+inline constexpr std::string_view kProblemType = "application/problem+json";
 
-enum class Action : std::uint8_t { kAppend, kQuery, kFeed };
+enum class Action : std::uint8_t { kAppend, kQuery, kFeed, kDescription };
 enum class Media : std::uint8_t { kNone, kJson, kBytes };
 
 struct Route {
   Action action = Action::kQuery;
+  std::string kind = {};       // Of the entry or query, if the path names one.
   std::uint64_t group = 0;     // 0: the request names none.
   Media media = Media::kNone;  // Of the body.
   Duration timeout = std::chrono::seconds(10);

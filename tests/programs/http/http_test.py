@@ -228,6 +228,11 @@ class Users(HttpCase):
         password = password or (self.folder / user).read_text()
         return {"Authorization": "Basic " + base64.b64encode(f"{user}:{password}".encode()).decode()}
 
+    def test_only_a_user_gets_the_description(self):
+        self.expect_problem(self.node.call("GET", "/openapi.json", tls=self.tls()), 401)
+        described = self.node.call("GET", "/openapi.json", tls=self.tls(), **self.login("rita"))
+        self.assertIn("/append", described.value["paths"])
+
     def test_each_user_has_their_rights_and_their_own_keys(self):
         node, anonymous = self.node, self.tls()
         self.assertEqual(node.append(b"a", "k", tls=self.tls("ann")).value, b"1:a")
@@ -372,6 +377,8 @@ class Examples(HttpCase):
         self.assertEqual((len(elsewhere), len(elsewhere[0])), (2, 1))
         self.expect_problem(add(nodes[0], 4), 404)
         self.expect_problem(nodes[0].append(5), 404)
+        self.assertIn("/groups/{group}/append", nodes[0].call("GET", "/groups/1/openapi.json").value["paths"])
+        self.expect_problem(nodes[0].call("GET", "/groups/4/openapi.json"), 404)
 
 
 if __name__ == "__main__":

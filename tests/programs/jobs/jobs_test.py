@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """examples/jobs on real processes, called over HTTP."""
 import concurrent.futures
+import json
 import os
 import pathlib
 import re
@@ -15,6 +16,9 @@ import unittest
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "http"))
 from servers import PATIENCE, HttpCase, free_ports, synod, wait_until  # noqa: E402
+
+sys.path.append(str(HERE.parents[2] / "examples/store/tests/programs"))
+import npm  # noqa: E402
 
 EXAMPLE = HERE.parents[2] / "examples/jobs"
 
@@ -165,6 +169,58 @@ class Outbox(JobsCase):
         self.assertEqual(self.append(self.nodes[0], "Finish", **claimed), claimed)
         receiver.wait_for("'wash'")
         self.assertIn("'paint'", receiver.output())
+
+
+class Results(JobsCase):
+    def test_a_repeat_gets_the_first_error_although_the_state_has_changed(self):
+        def claim(node, key):
+            return node.call("POST", "/append/Claim?timeout=60s", {"seconds": 600}, Idempotency_Key=key)
+
+        first = claim(self.nodes[0], "k")
+        self.expect_problem(first, 404, type="urn:synod:state-error", error="no-job")
+        self.assertNotIn("fate", first.value)
+        self.append(self.nodes[0], "Submit", text="paint")
+        self.assertEqual(claim(self.nodes[1], "k")[:2], first[:2])
+        self.assertEqual(claim(self.nodes[1], "other")[:2], (200, {"id": 1, "attempt": 1, "text": "paint"}))
+
+    def test_a_key_tells_two_kinds_with_one_body_apart(self):
+        finish, delivered = (self.nodes[0].call("POST", f"/append/{kind}?timeout=60s", {"id": 1}, Idempotency_Key="k")
+                             for kind in ("Finish", "Delivered"))
+        self.expect_problem(finish, 409, error="not-claimed")
+        self.expect_problem(delivered, 422, fate="did-not-happen")
+
+    def test_a_wrong_path_or_body_is_no_error_of_the_state(self):
+        node = self.nodes[0]
+        self.expect_problem(node.call("POST", "/append/Clam", {}), 404, fate="did-not-happen",
+                            detail="the kinds of this route are Submit Claim Finish Delivered")
+        self.expect_problem(node.call("POST", "/append/Claim", {"seconds": "x"}), 400, path="/seconds")
+        for method, path, status in (("POST", "/append/", 404), ("GET", "/feed/Claim", 404),
+                                     ("GET", "/append/Claim", 405), ("POST", "/openapi.json", 405)):
+            self.expect_problem(node.call(method, path, {} if method == "POST" else None), status)
+
+
+class GeneratedClient(JobsCase):
+    def test_it_passes_the_type_checker_and_runs(self):
+        modules = pathlib.Path(npm.install(HERE / "typescript", pathlib.Path("npm")))
+        (self.folder / "node_modules").symlink_to(modules)
+        shutil.copy(HERE / "typescript/client.mts", self.folder)
+        (self.folder / "openapi.json").write_text(json.dumps(self.nodes[0].call("GET", "/openapi.json").value))
+
+        def node(*words):
+            done = subprocess.run(["node", *words], cwd=self.folder, capture_output=True, text=True, check=False)
+            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+            return done.stdout
+
+        self.assertTrue(json.loads(node(modules / ".bin/validate-api", "openapi.json"))["valid"])
+        node(modules / ".bin/openapi-typescript", "openapi.json", "--default-non-nullable=false", "-o", "api.d.mts")
+        # The generator needs the library of TypeScript 5, but users check their code with the latest compiler.
+        node(modules / "typescript-latest/bin/tsc", "--noEmit", "--strict", "--module", "nodenext", "--target",
+             "esnext", "client.mts")
+        seen = node("--eval", "import('./client.mts').then(async ({ tour }) => "
+                    "console.log(JSON.stringify(await tour(process.argv[1], () => crypto.randomUUIDv7()))))",
+                    f"http://127.0.0.1:{self.nodes[0].port}")
+        self.assertEqual(json.loads(seen), ["404 no-job", "paint", 1, "paint", "PAINT", "409 not-claimed",
+                                            "400 did-not-happen"])
 
 
 class Restore(JobsCase):

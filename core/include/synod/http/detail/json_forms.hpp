@@ -98,6 +98,7 @@ constexpr void check_plain_bytes() {
 template <class T>
 [[nodiscard]] std::string name_of() {
   if constexpr (requires { std::string(T::kJsonName); }) return std::string(T::kJsonName);
+  if constexpr (requires(T value) { json_key(value); }) return std::string(json_key(T()));
   if (Nothing<T>) return "null";
   if (std::same_as<T, bool>) return "bool";
   if (std::integral<T>) return "integer";
@@ -342,8 +343,6 @@ struct VariantForm<std::variant<Kinds...>> {
   static std::string schema(Schemas& schemas) {
     return choice_schema(names(), {describe<Kinds>(schemas)...});
   }
-
- private:
   static const std::vector<std::string>& names() {
     static const std::vector<std::string> kept = distinct_names({name_of<Kinds>()...});
     return kept;
