@@ -15,10 +15,12 @@ import unittest
 import namespaces
 import releases
 from client import crc32c
+from deadlines import Deadline, Span
 from gray_failure import demand_rate
 from history import History
-from keys import Call, check_effects, check_repeats
+from keys import Call, check_effects, check_races, check_repeats
 from middlebox import Middlebox, Treatment
+from stalled import demand_service
 from story import Guilty, Verdict
 from table import Harm, is_survived, may_need_recovery
 from timekeeper import STALL_SECONDS, Timekeeper
@@ -27,18 +29,21 @@ from volume import BLOCK, Volume, writes_between
 HERE = pathlib.Path(__file__).parent
 
 
+def verdict_of(check, *arguments):
+    try:
+        check(*arguments)
+    except Guilty as guilt:
+        return guilt.verdict
+    return None
+
+
 class Keys(unittest.TestCase):
     QUEUED, CLAIMED = {"id": 1, "attempt": 0, "text": "a"}, {"id": 1, "attempt": 1, "text": "a"}
 
     def verdict(self, submitted=(QUEUED, QUEUED), claimed=(CLAIMED, None), finished=CLAIMED):
         calls = [Call("s", "Submit", {"text": "a"}, list(submitted)), Call("f", "Finish", self.CLAIMED, [finished]),
                  *(Call("c", "Claim", {}, [job]) for job in claimed)]
-        try:
-            check_effects(calls)
-            check_repeats(calls)
-        except Guilty as guilt:
-            return guilt.verdict
-        return None
+        return verdict_of(check_effects, calls) or verdict_of(check_repeats, calls)
 
     def test_each_verdict(self):
         second = self.CLAIMED | {"id": 2}
@@ -49,6 +54,59 @@ class Keys(unittest.TestCase):
         self.assertEqual(self.verdict(claimed=[self.CLAIMED, second | {"text": "b"}]), Verdict.UNWANTED)
         self.assertEqual(self.verdict(submitted=[self.QUEUED, self.QUEUED | {"id": 2}]), Verdict.OTHER_OUTCOME)
         self.assertEqual(self.verdict(finished=None), Verdict.OTHER_OUTCOME)
+
+    def test_a_race_has_one_winner_and_only_its_job_exists(self):
+        def race(first, second, claimed=(self.CLAIMED,)):
+            calls = [Call("k", "Submit", {"text": text}, has_rival=True) for text in "ab"]
+            for call, statuses in zip(calls, (first, second)):
+                for status in statuses:
+                    call.hear(status, self.QUEUED if status == 200 else {"fate": "did-not-happen"})
+            calls += [Call(f"c{job['id']}", "Claim", {}, [job]) for job in claimed]
+            return verdict_of(check_races, calls) or verdict_of(check_effects, calls)
+
+        self.assertIsNone(race([200, 200], [422, 422]))
+        self.assertEqual(race([200], [200]), Verdict.TWICE)
+        self.assertEqual(race([200], [422, 200]), Verdict.TWICE)
+        self.assertEqual(race([422], [422]), Verdict.OTHER_OUTCOME)
+        self.assertEqual(race([200, 422], [422]), Verdict.OTHER_OUTCOME)
+        self.assertEqual(race([200], [422], [self.CLAIMED, {"id": 2, "attempt": 1, "text": "b"}]), Verdict.UNWANTED)
+
+    def test_only_a_late_repeat_with_a_dated_key_may_be_refused_and_no_refusal_denies_an_effect(self):
+        def refusal(status, fate, outcomes=(self.QUEUED,), **traits):
+            return verdict_of(Call("k", "Submit", {}, list(outcomes), **traits).hear, status, {"fate": fate})
+
+        self.assertIsNone(refusal(503, "unknown"))
+        self.assertIsNone(refusal(409, "unknown", may_be_forgotten=True))
+        self.assertEqual(refusal(409, "unknown"), Verdict.OTHER_OUTCOME)
+        self.assertEqual(refusal(409, "unknown", outcomes=(), may_be_forgotten=True), Verdict.OTHER_OUTCOME)
+        self.assertEqual(refusal(422, "did-not-happen"), Verdict.OTHER_OUTCOME)
+        self.assertEqual(refusal(409, "did-not-happen", may_be_forgotten=True), Verdict.FALSE_FATE)
+        self.assertEqual(refusal(429, "did-not-happen"), Verdict.FALSE_FATE)
+
+
+class Deadlines(unittest.TestCase):
+    def verdict(self, *later_claims):
+        """The first claim is for ten seconds, and has taken effect between the times 0 and 1."""
+        deadline = Deadline(Span(0, 1), 10)
+        return verdict_of(lambda: [deadline.see(Span(sent, answered), got) for sent, answered, got in later_claims])
+
+    def test_only_what_is_certainly_early_or_late_is_guilty(self):
+        self.assertIsNone(self.verdict((9, 10.1, True)))
+        self.assertEqual(self.verdict((9, 9.9, True)), Verdict.EARLY)
+        self.assertIsNone(self.verdict((12.9, 14, False), (20, 21, True)))
+        self.assertEqual(self.verdict((13.1, 14, False)), Verdict.LATE)
+
+    def test_only_an_outage_excuses_a_delay(self):
+        self.assertIsNone(self.verdict((2, 5, False), (16.9, 17, False)))
+        self.assertEqual(self.verdict((2, 5, False), (17.1, 17.2, False)), Verdict.LATE)
+        self.assertEqual(self.verdict((2, 3.9, False), (13.1, 14, False)), Verdict.LATE)
+
+
+class HonestCallers(unittest.TestCase):
+    def test_only_the_whole_answer_is_service(self):
+        self.assertIsNone(verdict_of(demand_service, "ann", 200, b'"xx"', "xx"))
+        for status, body in (429, b'"xx"'), (200, b'"x'), (200, b'"x"'):
+            self.assertEqual(verdict_of(demand_service, "ann", status, body, "xx"), Verdict.HONEST_REFUSED)
 
 
 class Verdicts(unittest.TestCase):

@@ -15,7 +15,7 @@ import namespaces
 import package
 import traps
 from controls import CONTROLS
-from setups import SETUPS
+from setups import OVER_HTTP, SETUPS
 
 SKIPPED = 77
 
@@ -31,8 +31,9 @@ def parse_arguments() -> argparse.Namespace:
     words = [word for each in traps.WORDS for word in each]
     parser.add_argument("--callbacks", nargs="+", choices=["all", *words], default=[], metavar="WORD",
                         help=f"draw only failing callbacks: `all`, or those that fit some of {', '.join(words)}")
-    parser.add_argument("--http", nargs="?", const="with-keys", choices=["with-keys", "without-keys"],
-                        help="instead of the set-ups, judge examples/jobs over HTTP; without keys, it must fail")
+    parser.add_argument("--http", nargs="*", choices=OVER_HTTP, metavar="NAME",
+                        help=f"instead of the set-ups, judge examples/jobs over HTTP: {', '.join(OVER_HTTP)}; without "
+                             "a name, all but the last, which must fail")
     parser.add_argument("--controls", nargs="*", choices=CONTROLS, metavar="NAME",
                         help="instead of the set-ups, play faults with their guards switched off, until the judge "
                              f"finds the loss; without a name, all of {', '.join(CONTROLS)}")
@@ -46,7 +47,9 @@ def parse_arguments() -> argparse.Namespace:
 def names_of_trials(arguments: argparse.Namespace) -> list[str]:
     if arguments.controls is not None:
         return list(dict.fromkeys(arguments.controls or CONTROLS))
-    return ["http"] if arguments.http else list(dict.fromkeys(arguments.setups))
+    if arguments.http is not None:
+        return list(dict.fromkeys(arguments.http or list(OVER_HTTP)[:-1]))
+    return list(dict.fromkeys(arguments.setups))
 
 
 def trial_of(name: str, arguments: argparse.Namespace, prefix: pathlib.Path, folder: str) -> list[object]:
@@ -54,8 +57,8 @@ def trial_of(name: str, arguments: argparse.Namespace, prefix: pathlib.Path, fol
     seconds = 60 * arguments.minutes
     if name in CONTROLS:
         return [package.HERE / "controls.py", name, arguments.seed, seconds, prefix, folder]
-    if name == "http":
-        return [package.HERE / "over_http.py", arguments.seed, seconds, prefix, folder, arguments.http]
+    if name in OVER_HTTP:
+        return [package.HERE / "over_http.py", arguments.seed, seconds, prefix, folder, name]
     return [package.HERE / "trial.py", name, arguments.seed, seconds, arguments.skips, prefix, folder,
             *arguments.callbacks]
 
@@ -63,8 +66,8 @@ def trial_of(name: str, arguments: argparse.Namespace, prefix: pathlib.Path, fol
 def words_to_repeat(name: str, arguments: argparse.Namespace) -> str:
     if name in CONTROLS:
         return f"--controls {name}"
-    if name == "http":
-        return f"--http {arguments.http}"
+    if name in OVER_HTTP:
+        return f"--http {name}"
     only = f" --callbacks {' '.join(arguments.callbacks)}" if arguments.callbacks else ""
     return f"--setups {name} --skips {arguments.skips}{only}"
 
@@ -72,7 +75,7 @@ def words_to_repeat(name: str, arguments: argparse.Namespace) -> str:
 def main() -> int:
     arguments = parse_arguments()
     os.environ["PATH"] += ":/usr/sbin:/sbin"
-    judged = package.prepare(arguments.prefix, over_http=bool(arguments.http))
+    judged = package.prepare(arguments.prefix, over_http=arguments.http is not None)
     if arguments.build_only:
         return 0
     if refusal := namespaces.refusal():

@@ -138,6 +138,6 @@ class Case(ProcessCase):
             self.assertEqual(status, 0, f"this clone lacks the commit {commit}: run `git fetch --unshallow`\n{errors}")
             shutil.unpack_archive(self.folder / "source.tar", source.with_suffix(".new"))
             source.with_suffix(".new").rename(source)
-        options = ("TESTS=OFF", "INSTALL=OFF", "HTTP=OFF", "ROCKSDB=OFF", "TLS=ON", "MONITOR=ON", "SQLITE=ON")
+        options = ("TESTS=OFF", "INSTALL=OFF", "HTTP=ON", "ROCKSDB=OFF", "TLS=ON", "MONITOR=ON", "SQLITE=ON")
         self.build(source, build, *(f"-DSYNOD_{each}" for each in options), targets=targets)
         return build

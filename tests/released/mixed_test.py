@@ -1,24 +1,33 @@
 """Calculators of the latest release and of today's tree form one cluster, and serve each other's clients."""
 # They talk over TCP, TLS and multicast, and each leads. Over TCP, each installs the other's snapshot, and takes over
 # the other's directory in place. Both have the same format.
+import contextlib
+import json
 import re
 import shutil
 import socket
 import struct
+import subprocess
+import sys
+import threading
+import types
 
-from case import NEWEST_FORMAT, PATIENCE, Case, fetch, free_ports, local, multicast_group, path_of
+from case import NEWEST_FORMAT, PATIENCE, ROOT, Case, fetch, free_ports, local, multicast_group, path_of
+
+sys.path.append(str(ROOT / "tests/programs/http"))
+from native import Fields, NativeClient, crc32c, sized, var  # noqa: E402
 
 NEW, VERSION = path_of("synod-calculator"), f"{NEWEST_FORMAT}/0"
 OLD_VERSION = "10/0"
 
 
-def crc32c(body):
-    crc = 0xFFFFFFFF
-    for byte in body:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ 0x82F63B78 * (crc & 1)
-    return crc ^ 0xFFFFFFFF
+def addition(operand):
+    """The bytes of the calculator's entry."""
+    return struct.pack("<Bd", 0, operand)
+
+
+def frame_of(body):
+    return struct.pack("<II", len(body), crc32c(body)) + body
 
 
 class MixedCluster(Case):
@@ -30,6 +39,7 @@ class MixedCluster(Case):
         self.peers, self.clients, self.monitors = (dict(zip((1, 2, 3), ports[at::3])) for at in range(3))
         self.addresses = {number: local(port) for number, port in self.peers.items()}
         self.node_options, self.client_options = (), ()
+        self.http = {}  # The ports of the nodes that answer HTTP.
 
     def start_node(self, number, program):
         members = ",".join(f"{each}={address}" for each, address in self.addresses.items())
@@ -37,6 +47,7 @@ class MixedCluster(Case):
             program, "node", "--id", number, "--cluster", members, "--data", f"data-{number}", "--name", "mixed",
             "--clients", local(self.clients[number]), "--monitor", local(self.monitors[number]), "--admin",
             f"{number}.sock", "--found", "automatically", "--with", "verification",
+            *(("--http", local(self.http[number])) if self.http else ()),
             *(word.format(number) for word in self.node_options))
 
     def found(self, *programs):
@@ -147,10 +158,78 @@ class MixedCluster(Case):
         body = request_number + bytes([0, 0, 1, 2, 0, 0])  # Any cluster, the usual time-out, an empty query.
         address = ("127.0.0.1", self.clients[number])
         with socket.create_connection(address, PATIENCE) as link, link.makefile("rb") as got:
-            link.sendall(b"\0synod\0\1" + struct.pack("<II", len(body), crc32c(body)) + body)
+            link.sendall(b"\0synod\0\1" + frame_of(body))
             answer = got.read(struct.unpack("<II", got.read(8))[0])
         self.assertEqual(answer[:len(request_number)], request_number)
         return answer
+
+    def add_over_http(self, number, operand, key):
+        """The status, and the new value or else the fate."""
+        status, _, text = fetch(self.http[number], "/append?timeout=60s",
+                                json.dumps({"kind": "add", "operand": operand}), {"Idempotency-Key": key})
+        return status, json.loads(text)["value" if status == 200 else "fate"]
+
+    def native_client(self, number):
+        return NativeClient(self, types.SimpleNamespace(clients_port=self.clients[number]))
+
+    def add_natively(self, number, operand, key):
+        client = self.native_client(number)
+        entry = var(1) + var(1) + bytes([False, False]) + sized(addition(operand))
+        return client.request(8, client.open(nonce=operand) + entry + sized(key))
+
+    def test_keys_go_to_the_old_nodes_until_the_format_rises_and_then_still_hold(self):
+        self.http = dict(zip(self.peers, free_ports(3)))
+        self.found(NEW, self.old, self.old)
+        self.assertEqual(self.add_over_http(1, 1, "first"), (503, "unknown"))
+        self.assertEqual(self.add_natively(1, 10, b"native"), ("kOverloaded", "kUnknown"))
+        self.assertEqual([self.add_over_http(number, 1, "first") for number in (2, 3, 1)], [(200, 1)] * 3)
+        self.assertEqual(self.add_over_http(1, 2, "first"), (422, "did-not-happen"))
+        self.replace(2, NEW)
+        self.assertEqual([self.add_over_http(number, 2, "second") for number in (2, 3)], [(503, "unknown"), (200, 3)])
+        self.replace(3, NEW)
+        self.wait("the format rises", lambda: self.synod("--admin", "1.sock", "status")["version"] == VERSION)
+        for number in self.nodes:
+            answers = [self.add_over_http(number, *each) for each in ((1, "first"), (2, "second"), (4, "third"))]
+            self.assertEqual(answers, [(200, 1), (200, 3), (200, 7)])
+            self.assertEqual(self.add_over_http(number, 8, "second"), (422, "did-not-happen"))
+        self.assertIsInstance(self.add_natively(1, 20, b"native"), bytes)
+        self.assertEqual(self.add_natively(2, 30, b"native"), ("kReused", "kDidNotHappen"))
+        self.assertEqual(self.calculate(self.old, 3, "value"), "27\n")
+
+    def relay_behind_a_clone(self, caller):
+        """Passes requests on to node 1 until the caller hangs up. Before an append, its number is used to add 2."""
+        def pass_answers():
+            with contextlib.suppress(OSError):
+                while answers := node.recv(65536):
+                    caller.sendall(answers)
+
+        clone = self.native_client(1)
+        node = self.enterContext(socket.create_connection(("127.0.0.1", self.clients[1]), PATIENCE))
+        threading.Thread(target=pass_answers, daemon=True).start()
+        with caller.makefile("rb") as requests, contextlib.suppress(ConnectionResetError):
+            node.sendall(requests.read(8))
+            while head := requests.read(8):
+                request = Fields(requests.read(struct.unpack("<II", head)[0]))
+                _number, name, _cluster, _within = request.var(), request.sized(), request.var(), request.var()
+                if request.read(1) == b"\1":
+                    session, number = b"".join(var(request.var()) for _ in range(3)), request.var()
+                    self.assertIsInstance(clone.append(session, number, addition(2), is_first=False), bytes)
+                    request.var()
+                    request.write(b"\0")  # The entry is not a first copy.
+                if name != b"/members":  # A client that knew the members could go round the relay.
+                    node.sendall(frame_of(request.getvalue()))
+
+    def test_an_old_client_ends_at_an_error_that_its_release_does_not_have(self):
+        self.found(NEW, NEW, NEW)
+        self.expect_version(VERSION)
+        port, = free_ports(1)
+        relay = self.enterContext(socket.create_server(("127.0.0.1", port)))
+        relay.settimeout(PATIENCE)
+        client = self.spawn(self.old, "client", "--connect", local(port), "--name", "mixed", "--timeout", "60s",
+                            "add", 1, stderr=subprocess.PIPE, text=True)
+        self.relay_behind_a_clone(self.enterContext(relay.accept()[0]))
+        self.assertRegex(client.communicate(timeout=PATIENCE)[1], "^unknown released.*another entry")
+        self.assertEqual((client.returncode, self.calculate(self.old, 2, "value")), (3, "2\n"))
 
     def test_over_tls(self):
         for words in (("init", "certs", "mixed"), ("node", "certs", 1, 2, 3), ("user", "certs", "ann")):

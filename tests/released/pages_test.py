@@ -20,7 +20,7 @@ import status_keys_test  # noqa: E402
 PAGES = LATEST.folder / "pages"
 INCLUDE = re.compile(r'(?m)^#include (?:<(.*)>|"(.*)").*$')
 # The changelog gives the upgrade step for this line of the listing of all options.
-WITHDRAWN_OPTION = re.compile(r"(?m)^ *\.key_lifetime = .*$")
+WITHDRAWN_OPTION = ".key_lifetime = std::move(given.key_lifetime),"
 # No port is opened: --check-config only reads.
 MEMBER = ("--id", 1, "--cluster", "1=127.0.0.1:7101", "--clients", "127.0.0.1:7201", "--data", "data")
 SERVERS = {"synod-calculator node": (*MEMBER, "--with", "verification", "--lease", "2s"),
@@ -49,7 +49,7 @@ def joined(listings):
                         f'#line {after} "{path.relative_to(PAGES)}"')
             return ""
 
-        return INCLUDE.sub(replace, WITHDRAWN_OPTION.sub("", path.read_text())).replace("#pragma once", "")
+        return INCLUDE.sub(replace, path.read_text().replace(WITHDRAWN_OPTION, "")).replace("#pragma once", "")
 
     bodies = [f'namespace listing_{number} {{\n#line 1 "{path.relative_to(PAGES)}"\n{body_of(path, set())}}}\n'
               for number, path in enumerate(listings)]
@@ -84,8 +84,11 @@ class Listings(Case):
 
     def compile_each_alone(self):
         """Takes several minutes. It also finds a header that no longer includes what a listing relies on."""
+        copy = shutil.copytree(PAGES, WORK / "pages", dirs_exist_ok=True)
+        (copy / "options.cpp").write_text((PAGES / "options.cpp").read_text().replace(WITHDRAWN_OPTION, ""))
+        sources = [copy / each.relative_to(PAGES) for each in self.listings()]
         with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("SYNOD_JOBS", os.cpu_count()))) as pool:
-            for status, errors in pool.map(self.compile, self.listings()):
+            for status, errors in pool.map(self.compile, sources):
                 self.assertEqual(status, 0, errors)
 
 

@@ -5,7 +5,7 @@ Each archive gets a test. Its name chooses the program, and the way in which it 
 import json
 import shutil
 
-from case import NEWEST_FORMAT, RELEASES, Case, free_ports, local
+from case import NEWEST_FORMAT, RELEASES, V0_4, Case, free_ports, local
 from services import Calculator, Jobs, Ledger, Shards, Sql, Store, lasting_parts
 from tallies import DyingTally, OldTally, Racks, Tally, TallyInRocksDb
 
@@ -107,6 +107,21 @@ class Archives(Unpacking):
         self.service.stop()  # A state that has failed holds the newest format back until a restart.
         self.service.start()
         self.expect_newest_format()
+
+    def test_the_keys_and_the_deadlines_of_0_4_outlast_the_upgrade_and_a_snapshot(self):
+        """Job 2 is claimed for a century. Job 3 was submitted with a key, and claimed for five seconds with another."""
+        repeats = [each for each in self.unpack_directory(V0_4, "jobs-killed")["identity"] if each[0][0] == "post"]
+        jobs, claim = self.service, '{"Claim": {"seconds": 600}}'
+        jobs.start()
+        self.expect_newest_format()
+        jobs.admin("snapshot")
+        jobs.kill()
+        jobs.start()
+        self.assertEqual(jobs.post("/query", '{"first_in": "queue"}'), [200, {"id": 3, "attempt": 1, "text": "sweep"}])
+        self.compare(repeats)
+        self.assertEqual([jobs.post("/append", claim, key)[0] for key in ("key-0", "key-1")], [422, 422])
+        self.assertEqual([jobs.post("/append", claim, key) for key in ("new", "new", "newer")],
+                         [[200, {"id": 3, "attempt": 2, "text": "sweep"}]] * 2 + [[200, None]])
 
     def run_alone(self, part, *words):
         """The lines of a part of the program that runs one node."""

@@ -4,8 +4,10 @@ import pathlib
 import re
 import socket
 import struct
+import sys
 
-from servers import PATIENCE
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
+from support.processes import PATIENCE  # noqa: E402
 
 PAGE = (pathlib.Path(__file__).resolve().parents[3] / "docs/formats/client.md").read_text()
 KINDS = {int(first) + place: kind for first, row in re.findall(r"^\| (\d+) \| (`k.*) \|$", PAGE, re.MULTILINE)
@@ -68,7 +70,9 @@ class NativeClient:
         kind, fate, abstentions, rejections = answer.read(4)
         self.test.assertEqual((abstentions, rejections), (0, 0))
         answer.sized()  # The text.
-        self.test.assertEqual((answer.sized(), answer.read()), (b"", b""))
+        if (value := answer.sized()) and (KINDS[kind], FATES[fate]) == ("kReleased", "kUnknown"):
+            (kind, fate), value = value, b""
+        self.test.assertEqual((value, answer.read()), (b"", b""))
         return KINDS[kind], FATES[fate]
 
     def open(self, nonce):

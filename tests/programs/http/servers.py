@@ -7,6 +7,8 @@ import pathlib
 import socket
 import subprocess
 import sys
+import time
+import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
 from support.processes import PATIENCE, ProcessCase, free_ports, wait_until  # noqa: E402
@@ -24,6 +26,12 @@ def command_of(name):
 
 def synod(*words):
     return subprocess.run([*command_of("command"), *map(str, words)], check=True, capture_output=True, text=True).stdout
+
+
+def dated_key(seconds_ahead=0):
+    """A UUID of version 7."""
+    milliseconds = int((time.time() + seconds_ahead) * 1000)
+    return str(uuid.UUID(f"{milliseconds:012x}7{uuid.uuid4().hex[13:]}"))
 
 
 def reply_of(response):

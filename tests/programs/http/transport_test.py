@@ -3,6 +3,7 @@
 import base64
 import email.utils
 import json
+import pathlib
 import resource
 import socket
 import unittest
@@ -125,6 +126,16 @@ class Room(HttpCase):
         refused = ask(1)  # JSON needs six bytes for this character.
         self.expect_problem(refused, 500, fate="did-not-happen")
         self.assertIn("unsent_bytes_max", refused.value["detail"])
+
+    def test_a_node_with_little_memory_outlives_the_largest_answers(self):
+        node, = self.start("sql")
+        if "san.so" in pathlib.Path(f"/proc/{node.process.pid}/maps").read_text():
+            self.skipTest("a sanitizer needs more memory")
+        resource.prlimit(node.process.pid, resource.RLIMIT_DATA, (512 << 20, 512 << 20))
+        self.expect_problem(node.ask({"sql": "SELECT printf('%.*c', 24000000, char(1))"}), 500)
+        reply = node.ask({"sql": "SELECT printf('%.*c', 60000000, 'x')"})
+        self.assertEqual(reply.status, 200)
+        self.assertEqual(len(reply.value["results"][0]["rows"][0][0]["text"]), 60_000_000)
 
     def test_a_large_body_is_read_like_a_small_one(self):
         node, = self.start("stock")
