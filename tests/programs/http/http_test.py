@@ -14,11 +14,9 @@ import shlex
 import socket
 import ssl
 import subprocess
-import time
 import unittest
-import uuid
 
-from servers import PATIENCE, HttpCase, call, reply_on, synod, wait_until
+from servers import PATIENCE, HttpCase, call, dated_key, reply_on, synod, wait_until
 
 OPEN = {"Open": {"account": "ann", "amount": 5}}
 BALANCES = {"sql": "SELECT balance FROM accounts ORDER BY name"}
@@ -35,12 +33,6 @@ def take(events, count):
 
 def notes_in(events):
     return [base64.b64decode(event["data"]) for event in events]
-
-
-def dated_key(seconds_ahead=0):
-    """A UUID of version 7."""
-    milliseconds = int((time.time() + seconds_ahead) * 1000)
-    return str(uuid.UUID(f"{milliseconds:012x}7{uuid.uuid4().hex[13:]}"))
 
 
 class Routes(HttpCase):
