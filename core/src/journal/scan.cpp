@@ -396,17 +396,20 @@ void Scan::add_segment(std::uint64_t sequence, std::span<const std::byte> conten
   add_window(window);
 }
 
-void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> content,
-                        std::uint16_t& sector_bytes, std::vector<Record>& records) {
-  SegmentHeader header;
-  if (get(content, header) == HeaderKind::kSound) sector_bytes = header.sector_bytes;
-  SegmentWindow window{sequence, 0, content, true, sector_bytes};
-  window.skip(std::min(kSegmentHeaderBytes, content.size()));
-  while (!window.is_exhausted()) {
-    std::vector<Record> batch;
-    if (!decode_body(window.next().body, batch)) continue;
-    records.append_range(batch);
+std::uint64_t read_sound_batches(SegmentWindow& window, TakeBatch take) {
+  if (window.offset == 0) {
+    SegmentHeader header;
+    if (get(window.bytes, header) == HeaderKind::kSound) window.sector_bytes = header.sector_bytes;
+    window.skip(std::min(kSegmentHeaderBytes, window.bytes.size()));
   }
+  while (!window.is_exhausted()) {
+    const Sighting found = window.next();
+    if (found.kind == Sighting::Kind::kIncomplete) return found.size;
+    const bool is_sound = found.kind == Sighting::Kind::kBatch || !found.body.empty();
+    std::vector<Record> records;
+    if (is_sound && decode_body(found.body, records) && !take(found.header, records)) break;
+  }
+  return 0;
 }
 
 absl::Status check_snapshot(std::span<const std::byte> content, const SnapshotHeader& expected) {

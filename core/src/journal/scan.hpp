@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include <absl/functional/function_ref.h>
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 
@@ -194,10 +195,12 @@ class Scan {
   std::vector<Problem> problems_;
 };
 
-// Appends the records of every sound batch in a segment, whether the chain reaches it or not. Any
-// records between them may be missing. `sector_bytes` is that of the segment before, 0 at first.
-void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> content,
-                        std::uint16_t& sector_bytes, std::vector<Record>& records);
+// It returns whether it wants another batch.
+using TakeBatch = absl::FunctionRef<bool(const BatchHeader&, const std::vector<Record>&)>;
+// Hands over every sound batch in a segment, whether the chain reaches it or not. Any records
+// between them may be missing. The result is that of Scan::add_window(). The window's
+// `sector_bytes` must be those with which the window before it has ended, and 0 at first.
+std::uint64_t read_sound_batches(SegmentWindow& window, TakeBatch take);
 
 // Compares the header at the start of `content` with `expected`. DataLoss if it does not verify;
 // FailedPrecondition if it has another owner, incarnation or format version.

@@ -14,6 +14,7 @@
 
 #include "host/posix/posix_operations.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
+#include "tools/journal/survivors.hpp"
 
 namespace {
 
@@ -57,10 +58,45 @@ absl::StatusOr<SnapshotHeader> read_backup_header(std::ifstream& file, std::uint
                     std::to_string(kHeaderBytes + header.body_bytes));
 }
 
+// Hands over the body a part at a time. Only the result tells whether the parts were sound.
+absl::Status read_backup_body(std::ifstream& file, const SnapshotHeader& header, TakeBytes take) {
+  constexpr std::uint64_t kReadBytes = 2u << 20;
+  std::uint32_t checksum = 0;
+  Bytes part;
+  for (std::uint64_t left = header.body_bytes; left > 0; left -= part.size()) {
+    if (!read_exactly(file, part, std::min(left, kReadBytes))) return unreadable_backup(errno);
+    checksum = crc32c(part, checksum);
+    if (absl::Status status = take(part); !status.ok()) return status;
+  }
+  if (checksum == header.body_checksum) return absl::OkStatus();
+  return bad_backup("is damaged, its checksum is wrong");
+}
+
+// The state lies between `first` and the seal.
+StateSource state_in_backup(const std::string& path, const SnapshotHeader& header,
+                            std::uint64_t first) {
+  const std::uint64_t end = header.body_bytes - protocol::kSealBytes;
+  const auto read = [=](TakeBytes take) {
+    std::ifstream file(path, std::ios::binary);
+    if (!file.seekg(kHeaderBytes)) return tools::about(path, unreadable_backup(errno));
+    std::uint64_t at = 0;
+    absl::Status taken;
+    const absl::Status status =
+        read_backup_body(file, header, [&](std::span<const std::byte> part) {
+          const std::uint64_t begin = std::exchange(at, at + part.size());
+          const std::uint64_t from = std::max(begin, first);
+          const std::uint64_t to = std::min(at, end);
+          if (from < to) taken = take(part.subspan(from - begin, to - from));
+          return taken;
+        });
+    return taken.ok() ? tools::about(path, status) : taken;
+  };
+  return {end - first, read};
+}
+
 }  // namespace
 
 absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use) {
-  constexpr std::uint64_t kReadBytes = 2u << 20;
   std::error_code error;
   const std::uint64_t file_bytes = std::filesystem::file_size(path, error);
   std::ifstream file(path, std::ios::binary);
@@ -68,26 +104,32 @@ absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use) {
   const absl::StatusOr<SnapshotHeader> header = read_backup_header(file, file_bytes);
   if (!header.ok()) return header.status();
 
-  Snapshot whole{header->round, {}};
-  if (use == BackupUse::kLoad) whole.bytes.reserve(header->body_bytes);
+  Snapshot snapshot{header->round, {}};
+  if (use == BackupUse::kLoad) snapshot.bytes.reserve(header->body_bytes);
   SnapshotSections sections(header->body_bytes);
   std::optional<Bytes> first_section;
-  std::uint32_t checksum = 0;
-  Bytes part;
-  for (std::uint64_t left = header->body_bytes; left > 0; left -= part.size()) {
-    if (!read_exactly(file, part, std::min(left, kReadBytes))) return unreadable_backup(errno);
-    std::span<const std::byte> bytes = part;
-    checksum = crc32c(bytes, checksum);
-    if (use == BackupUse::kLoad) ByteWriter(whole.bytes).raw(bytes);
-    if (!first_section.has_value()) first_section = sections.next(bytes);
-  }
-  if (checksum != header->body_checksum) return bad_backup("is damaged, its checksum is wrong");
-  const auto head = protocol::decode_head(header->round, first_section.value_or(Bytes()));
+  std::uint64_t state_begin = 0;
+  const absl::Status status = read_backup_body(file, *header, [&](std::span<const std::byte> part) {
+    std::span<const std::byte> state = part;
+    if (!first_section.has_value()) first_section = sections.next(state);
+    const auto of_head = part.first(part.size() - state.size());
+    state_begin += of_head.size();
+    if (use != BackupUse::kCheck)
+      ByteWriter(snapshot.bytes).raw(use == BackupUse::kLoad ? part : of_head);
+    return absl::OkStatus();
+  });
+  if (!status.ok()) return status;
+  const auto head =
+      protocol::decode_head(header->round, std::move(first_section).value_or(Bytes()));
   if (!head.has_value()) return backup_of_another_release();
+  if (use == BackupUse::kHead) snapshot.bytes = protocol::sealed(std::move(snapshot.bytes));
   return BackupFile{
-      header->owner, identity_of(header->owner.cluster, head->membership.genesis), header->round,
-      use == BackupUse::kLoad ? std::make_shared<Snapshot>(std::move(whole)) : nullptr,
-      completeness_in_field(header->memory.value())};
+      header->owner,
+      identity_of(header->owner.cluster, head->membership.genesis),
+      header->round,
+      use != BackupUse::kCheck ? std::make_shared<Snapshot>(std::move(snapshot)) : nullptr,
+      completeness_in_field(header->memory.value()),
+      state_in_backup(path, *header, state_begin)};
 }
 
 std::string describe(const BackupFile& backup) {

@@ -10,6 +10,7 @@
 
 #include "journal/backup/completeness.hpp"
 #include "journal/format.hpp"
+#include "tools/journal/new_journal.hpp"
 #include "tools/shared/output.hpp"
 
 struct BackupFile {
@@ -18,10 +19,12 @@ struct BackupFile {
   synod::RoundNum round;
   synod::SnapshotPtr snapshot;  // Null after BackupUse::kCheck.
   synod::journal_format::Completeness completeness = synod::journal_format::Completeness::kUnknown;
+  StateSource state = {};  // Reads the file again, and fails unless it is unchanged.
 };
 
 enum class BackupUse : std::uint8_t {
-  kCheck,  // Needs little memory.
+  kCheck,  // Needs memory only for the head.
+  kHead,   // The snapshot ends after its head.
   kLoad,
 };
 

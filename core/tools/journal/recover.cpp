@@ -82,11 +82,11 @@ void print_possible_loss(const tools::RollCall& roll_call, Output& output) {
 }
 
 absl::Status write_journal(const std::string& directory, const Owner& owner,
-                           protocol::Salvage::Memory memory) {
+                           protocol::Salvage::Memory memory, const StateSource& state) {
   Disk disk(directory);
   if (absl::Status status = check_is_new(disk); !status.ok()) return status;
-  absl::Status status =
-      write_new_journal(disk, {.cluster = owner.cluster, .node = owner.node}, std::move(memory));
+  absl::Status status = write_new_journal(disk, {.cluster = owner.cluster, .node = owner.node},
+                                          std::move(memory), state);
   if (status.ok()) return status;
   return {status.code(),
           std::string(status.message()) +
@@ -120,7 +120,7 @@ void retire_source(const std::string& source, const std::string& new_cluster, Ou
 absl::Status recover_cluster(const std::vector<std::string>& sources,
                              const std::optional<std::string>& into,
                              std::optional<RoundNum> leap_to, Output& output) {
-  Survivors survivors(output);
+  Survivors survivors(output, BackupUse::kHead);
   for (const std::string& source : sources) {
     if (absl::Status status = survivors.add(source); !status.ok()) return status;
     print_violation(source, output);
@@ -140,7 +140,8 @@ absl::Status recover_cluster(const std::vector<std::string>& sources,
         node.c_str());
     return absl::OkStatus();
   }
-  const absl::Status status = write_journal(*into, survivors.first(), std::move(result.memory));
+  const absl::Status status =
+      write_journal(*into, survivors.first(), std::move(result.memory), survivors.state());
   if (!status.ok()) return about(*into, status);
   const std::string cluster = to_string(result.new_cluster);
   for (const std::string& source : sources) retire_source(source, cluster, output);

@@ -11,7 +11,9 @@ namespace synod::tools {
 
 void RollCall::add(const Snapshot& snapshot) {
   std::optional<protocol::SnapshotHead> head = protocol::head_of(snapshot);
-  if (head.has_value() && head->round >= head_.round) head_ = *std::move(head);
+  if (!head.has_value() || head->round < head_.round) return;
+  head_ = *std::move(head);
+  head_.origins = protocol::Origins(0);  // Their keys may be large, and name no member.
 }
 
 void RollCall::note(const PlacedEntry& placed) {

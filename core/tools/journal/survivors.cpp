@@ -6,7 +6,6 @@
 #include "host/shared/system_seed.hpp"
 #include "journal/migration_advice.hpp"
 #include "protocol/values/lineage.hpp"
-#include "tools/journal/backup_file.hpp"
 #include "tools/journal/disk.hpp"
 
 namespace synod::tools {
@@ -58,7 +57,7 @@ absl::StatusOr<Image> read_stopped(const std::string& directory) {
     return absl::FailedPreconditionError("a process uses this directory: stop all nodes first");
   }
   return disk.wait<absl::StatusOr<Image>>(
-      [&](auto done) { read_image(disk.files(), done, ImageOf::kDamagedSetsToo); });
+      [&](auto done) { read_image(disk.files(), done, ImageFor::kRecovery); });
 }
 
 absl::Status Survivors::add(const std::string& source) {
@@ -80,6 +79,12 @@ protocol::Salvage::Result Survivors::finish(NodeId survivor,
   return salvage_->finish(survivor, first, leap_to);
 }
 
+StateSource Survivors::state() const {
+  const bool is_used =
+      newest_backup_.has_value() && newest_backup_->snapshot == salvage_->snapshot();
+  return is_used && backups_ == BackupUse::kHead ? newest_backup_->state : StateSource();
+}
+
 absl::Status Survivors::add_owner(const Owner& owner) {
   if (!salvage_.has_value()) {
     first_ = owner;
@@ -91,12 +96,14 @@ absl::Status Survivors::add_owner(const Owner& owner) {
 
 // A backup is a memory without records.
 absl::Status Survivors::add_backup(const std::string& path) {
-  const absl::StatusOr<BackupFile> backup = read_backup(path, BackupUse::kLoad);
+  const absl::StatusOr<BackupFile> backup = read_backup(path, backups_);
   if (!backup.ok()) return backup.status();
-  if (absl::Status status = add_owner(backup->owner); !status.ok()) return status;
+  if (absl::Status owned = add_owner(backup->owner); !owned.ok()) return owned;
   output_.print_line(path + ": " + describe(*backup));
   report_completeness(path, backup->completeness, output_);
-  return add_snapshot(backup->owner, backup->snapshot);
+  absl::Status status = add_snapshot(backup->owner, backup->snapshot);
+  if (salvage_->snapshot() == backup->snapshot) newest_backup_ = *backup;
+  return status;
 }
 
 absl::Status Survivors::add_snapshot(const Owner& owner, const SnapshotPtr& snapshot) {
@@ -155,7 +162,7 @@ absl::Status Survivors::add_journal(const std::string& directory, const Image& i
   if (refusal.empty()) return merge(image, places, std::move(scan), label);
   Orphan orphan{directory, label, {}, sound_records(image, places), std::move(refusal)};
   orphan.image.in_place = places;
-  for (const auto& [name, stored] : places) orphan.image.content[stored] = image.content.at(stored);
+  for (const auto& [name, stored] : places) orphan.image.files[stored] = image.files.at(stored);
   orphans_.push_back(std::move(orphan));
   return absl::OkStatus();
 }

@@ -11,6 +11,7 @@
 #include "journal/image.hpp"
 #include "journal/reading/salvaging.hpp"
 #include "protocol/members/salvage.hpp"
+#include "tools/journal/backup_file.hpp"
 #include "tools/journal/kinship.hpp"
 #include "tools/journal/roll_call.hpp"
 #include "tools/shared/output.hpp"
@@ -29,7 +30,8 @@ using journal_format::sound_records;
 // Reads the journals and backups one at a time, and says what each holds.
 class Survivors {
  public:
-  explicit Survivors(Output& output) : output_(output) {}
+  explicit Survivors(Output& output, BackupUse backups = BackupUse::kLoad)
+      : output_(output), backups_(backups) {}
 
   // A directory, or the file of a backup. An error names it.
   [[nodiscard]] absl::Status add(const std::string& source);
@@ -42,6 +44,8 @@ class Survivors {
   // As Salvage::finish(). Requires: something was added. Each call draws another identity.
   [[nodiscard]] protocol::Salvage::Result finish(NodeId survivor,
                                                  std::optional<RoundNum> leap_to = {}) const;
+  // With BackupUse::kHead, this is what the snapshot of finish() lacks, if that is from a backup.
+  [[nodiscard]] StateSource state() const;
 
  private:
   // A journal that cannot be used by itself. It waits for a source that shows its cluster.
@@ -65,6 +69,8 @@ class Survivors {
                      const std::string& label);
 
   Output& output_;
+  BackupUse backups_;
+  std::optional<BackupFile> newest_backup_;
   journal_format::Owner first_;
   RoundNum marked_;  // The highest commit mark of a damaged journal, or round of a stub.
   std::optional<protocol::Salvage> salvage_;

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -41,18 +42,29 @@ constexpr int kNotWhole = 1;
 constexpr int kUsage = 2;
 constexpr int kCannotOpen = 3;
 
-void print(Scan& scan, bool is_shared, Output& output) {
-  for (const ScannedBatch& batch : scan.batches()) {
-    const BatchHeader& header = batch.header;
-    output.print("batch=%llu file=%s offset=%llu bytes=%u%s\n",
-                 static_cast<unsigned long long>(header.number),
-                 segment_name(header.segment).c_str(),
-                 static_cast<unsigned long long>(header.offset), header.body_bytes,
-                 header.checkpoint != Checkpoint::kNone ? " checkpoint" : "");
-    if (is_shared) continue;
-    for (std::size_t i = batch.records_begin; i < batch.records_end; ++i) {
-      output.print("  %s\n", synod::describe(scan.records()[i]).c_str());
-    }
+void print(const BatchHeader& header, std::span<const synod::Record> records, Output& output) {
+  output.print("batch=%llu file=%s offset=%llu bytes=%u%s\n",
+               static_cast<unsigned long long>(header.number), segment_name(header.segment).c_str(),
+               static_cast<unsigned long long>(header.offset), header.body_bytes,
+               header.checkpoint != Checkpoint::kNone ? " checkpoint" : "");
+  for (const synod::Record& record : records)
+    output.print("  %s\n", synod::describe(record).c_str());
+}
+
+// Reads the batches again: only at its end does a scan know which of them are in the chain.
+void print_chain(const Image& image, const Chain& chain, bool is_shared, Output& output) {
+  for (const Stretch& stretch : chain.stretches()) {
+    const std::string name = segment_name(stretch.segment);
+    std::uint64_t next = stretch.first;
+    image.read_batches({{name, name}},
+                       [&](const BatchHeader& header, std::span<const synod::Record> records) {
+                         if (header.number != next) return false;
+                         print(header, is_shared ? records.first(0) : records, output);
+                         return ++next <= stretch.last;
+                       });
+    if (next > stretch.last) continue;
+    return image.failure.Update(absl::UnavailableError(
+        name + " has changed while it was read: stop the node, or check the disk"));
   }
 }
 
@@ -75,15 +87,14 @@ absl::Status print_snapshots(const Image& image, const Scan& scan, Output& outpu
   for (const auto& [name, stored] : image.in_place) {
     const auto round = snapshot_round(name);
     if (!round.has_value()) continue;
-    const auto snapshot = image.snapshot(scan, name, stored);
-    if (snapshot.ok()) {
-      output.print("snapshot=%s round=%s bytes=%zu\n", name.c_str(), to_string(*round).c_str(),
-                   (*snapshot)->bytes.size());
-      output.add("snapshots",
-                 {{"file", name}, {"round", round->value()}, {"bytes", (*snapshot)->bytes.size()}});
+    const absl::StatusOr<std::uint64_t> bytes = image.verify(scan, name, stored);
+    if (bytes.ok()) {
+      output.print("snapshot=%s round=%s bytes=%llu\n", name.c_str(), to_string(*round).c_str(),
+                   static_cast<unsigned long long>(*bytes));
+      output.add("snapshots", {{"file", name}, {"round", round->value()}, {"bytes", *bytes}});
     } else {
-      if (!absl::IsFailedPrecondition(worst)) worst = snapshot.status();
-      print_problem(name, ": ", std::string(snapshot.status().message()), output);
+      if (!absl::IsFailedPrecondition(worst)) worst = bytes.status();
+      print_problem(name, ": ", std::string(bytes.status().message()), output);
     }
   }
   return worst;
@@ -139,9 +150,14 @@ std::string title_of(const Owner& owner, bool is_shared) {
                    : "journal of " + synod::journal_format::describe(owner);
 }
 
+int cannot_read(const std::string& directory, const absl::Status& status, Output& output) {
+  output.remark("%s: %s\n", directory.c_str(), std::string(status.message()).c_str());
+  return kCannotOpen;
+}
+
 int examine(const std::string& directory, const Image& image, bool inspect, Output& output) {
   if (image.incomplete.has_value()) return explain_interruption(*image.incomplete, output);
-  Scan scan = image.scan(image.in_place);
+  const Scan scan = image.scan(image.in_place, {.keeps_records = false});
   const bool has_segments = std::ranges::any_of(
       image.in_place, [](const auto& place) { return segment_sequence(place.first).has_value(); });
   if (!has_segments) {
@@ -158,17 +174,21 @@ int examine(const std::string& directory, const Image& image, bool inspect, Outp
     return kCannotOpen;
   }
   const bool is_shared = image.is_shared();
+  const bool has_snapshot = image.has_snapshot(image.in_place, scan);
+  const bool lost = !has_snapshot || scan.damaged();
+  const char* const damage = lost ? explain_damage(image) : "";
+  if (!image.failure.ok()) return cannot_read(directory, image.failure, output);
   output.print("%s, incarnation %s\n", title_of(image.owner(), is_shared).c_str(),
                to_string(scan.incarnation()).c_str());
   output.set(
       {{"node", image.owner().node.value()}, {"incarnation", to_string(scan.incarnation())}});
-  if (inspect) print(scan, is_shared, output);
+  if (inspect) print_chain(image, scan.chain(), is_shared, output);
+  if (!image.failure.ok()) return cannot_read(directory, image.failure, output);
   print_problems(image.unreadable, output);
   print_problems(scan.problems(), output);
   // Without a chain, the tool cannot tell which memory a snapshot must belong to.
   const absl::Status snapshots =
       scan.empty() ? absl::OkStatus() : print_snapshots(image, scan, output);
-  const bool has_snapshot = image.has_snapshot(image.in_place, scan);
   if (!has_snapshot) {
     print_problem(snapshot_name(scan.checkpoint_round()), ": ",
                   "missing, although the records need it", output);
@@ -176,7 +196,6 @@ int examine(const std::string& directory, const Image& image, bool inspect, Outp
   const bool are_groups_whole =
       !is_shared ||
       synod::tools::check_group_files(directory, image.owner(), scan.incarnation(), output);
-  const bool lost = !has_snapshot || scan.damaged();
   const bool torn = !snapshots.ok() || !scan.problems().empty();
   output.print("whole up to batch %llu, durable at least up to batch %llu\n",
                static_cast<unsigned long long>(scan.last()),
@@ -185,7 +204,7 @@ int examine(const std::string& directory, const Image& image, bool inspect, Outp
   const bool refused = absl::IsFailedPrecondition(snapshots) && !scan.damaged();
   output.print_line(
       refused ? "the node does not start with these files"
-      : lost  ? explain_damage(image)
+      : lost  ? damage
       : torn  ? "torn: the next start drops what is bad. If a crash interrupted the write, "
                 "nothing that was acknowledged is lost. If the disk damaged it later, the "
                 "votes of the last second before the crash may be lost"
@@ -237,11 +256,11 @@ int examine_backup(const std::string& path, bool inspect, Output& output) {
 int examine(const std::string& directory, bool inspect, Output& output) {
   if (!is_directory(directory, output)) return kCannotOpen;
   Disk disk(directory);
-  const auto image =
-      disk.wait<absl::StatusOr<Image>>([&](auto done) { read_image(disk.files(), done); });
-  if (image.ok()) return examine(directory, *image, inspect, output);
-  output.remark("%s: %s\n", directory.c_str(), std::string(image.status().message()).c_str());
-  return kCannotOpen;
+  const auto await = [&disk](auto begin) { return disk.wait<absl::StatusOr<Bytes>>(begin); };
+  const auto image = disk.wait<absl::StatusOr<Image>>(
+      [&](auto done) { read_image(disk.files(), done, ImageFor::kCheck, await); });
+  return image.ok() ? examine(directory, *image, inspect, output)
+                    : cannot_read(directory, image.status(), output);
 }
 
 int examine_host(const std::string& directory, bool inspect, Output& output) {

@@ -114,8 +114,12 @@ void fuzz_scan(ByteReader& in, std::size_t segment_count, bool is_padded) {
   if (scan.damaged()) {
     std::vector<Record> rescued;
     scan = Scan(kOwner);
-    std::uint16_t sector_bytes = 0;
-    return read_sound_batches(1, segments[0], sector_bytes, rescued);
+    SegmentWindow window{1, 0, segments[0], true};
+    read_sound_batches(window, [&](const auto& /*header*/, const auto& batch) {
+      rescued.append_range(batch);
+      return true;
+    });
+    return;
   }
   if (scan.empty()) return;
   (void)scan.last_is_proven();

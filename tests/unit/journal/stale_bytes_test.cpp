@@ -189,9 +189,12 @@ TEST_F(LastBatch, AHeaderInAnEarlierEntryProvesNothing) {
   node.disk.overwrite(name, forged.offset, bytes);
 
   std::vector<Record> rescued;
-  std::uint16_t sector_bytes = 0;
-  journal_format::read_sound_batches(last.header.segment, *node.disk.content(name), sector_bytes,
-                                     rescued);
+  const Bytes content = *node.disk.content(name);
+  journal_format::SegmentWindow window{last.header.segment, 0, content, true};
+  journal_format::read_sound_batches(window, [&](const auto& /*header*/, const auto& batch) {
+    rescued.append_range(batch);
+    return true;
+  });
   EXPECT_EQ(rescued, node.records);
   const auto loaded = start();
   EXPECT_EQ(loaded->records, node.records) << loaded->detail;

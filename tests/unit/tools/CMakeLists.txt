@@ -10,6 +10,12 @@ if(TARGET synod_journal_tool)
   synod_add_test(recover_test LABEL unit
     SOURCES recover_test.cpp
     DEPENDS synod_journal_tool synod::journal synod::posix)
+  # A sanitizer needs more memory than the test allows.
+  if(NOT CMAKE_CXX_FLAGS MATCHES "fsanitize")
+    synod_add_test(tool_memory_test LABEL unit
+      SOURCES tool_memory_test.cpp
+      DEPENDS synod_journal_tool synod::journal synod::posix)
+  endif()
   if(TARGET synod::groups)
     target_sources(recover_test PRIVATE group_salvage_test.cpp)
     target_link_libraries(recover_test PRIVATE synod::groups)

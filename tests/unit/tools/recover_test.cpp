@@ -184,5 +184,59 @@ TEST_F(RecoverTest, TheReportAsksForMoreDirectoriesOnlyIfAMemberIsMissing) {
   EXPECT_THAT(report_on({backup(whole_snapshot_of(5))}), AllOf(Not(asks), mourns));
 }
 
+// The state spans several reads, and no two of them have the same bytes.
+SnapshotPtr long_snapshot_of(std::uint64_t round) {
+  Bytes state(5'000'003);
+  for (std::size_t at = 0; at < state.size(); ++at) state[at] = std::byte(at % 251 + round);
+  return snapshot_ending_in(state, RoundNum(round), {});
+}
+
+TEST_F(RecoverTest, TheNewJournalHasTheStateOfTheNewestSnapshot) {
+  const std::string fifth = backup(long_snapshot_of(5));
+  const std::string sixth = backup(long_snapshot_of(6));
+  const std::string node = fs::path(sixth).parent_path();
+  for (const Sources& sources : {Sources{sixth}, Sources{fifth, sixth}, Sources{sixth, fifth},
+                                 Sources{fifth, node}, Sources{node, fifth}}) {
+    const TemporaryDirectory into;
+    KeptOutput output;
+    ASSERT_EQ(recover_cluster(sources, into.path(), std::nullopt, output), absl::OkStatus());
+    const auto written = read_backup(into.path() + "/" + journal_format::snapshot_name(RoundNum(6)),
+                                     BackupUse::kLoad);
+    ASSERT_EQ(written.status(), absl::OkStatus());
+    const protocol::SnapshotHead head = *protocol::head_of(*written->snapshot);
+    EXPECT_TRUE(head.membership.genesis.survivor.has_value());
+    EXPECT_TRUE(written->snapshot->bytes == protocol::with_head(*long_snapshot_of(6), head)->bytes);
+  }
+}
+
+TEST_F(RecoverTest, ABackupThatChangesAfterItsCheckMakesNoWholeJournal) {
+  const std::string path = backup(long_snapshot_of(5));
+  KeptOutput output;
+  tools::Survivors survivors(output, BackupUse::kHead);
+  ASSERT_EQ(survivors.add(path), absl::OkStatus());
+  std::fstream(path, std::ios::in | std::ios::out | std::ios::binary).seekp(1'000'000) << "rot";
+
+  const TemporaryDirectory into;
+  Disk disk(into.path());
+  const absl::Status status =
+      write_new_journal(disk, {.cluster = ClusterId(7), .node = NodeId(1)},
+                        survivors.finish(NodeId(1)).memory, survivors.state());
+  EXPECT_THAT(status.message(), HasSubstr(path + ": is damaged, its checksum is wrong"));
+  EXPECT_FALSE(fs::exists(into.path() + "/" + journal_format::snapshot_name(RoundNum(5))));
+}
+
+TEST_F(RecoverTest, AReadThatFailsAfterTheFirstPassIsNoDamage) {
+  Disk disk(journal(1, {founder(1), std::vector<Record>(5000, acceptance(1, 1, 'a')), {}}));
+  const auto fail = [](auto /*begin*/) -> absl::StatusOr<Bytes> {
+    return absl::UnavailableError("gone");
+  };
+  const auto image = disk.wait<absl::StatusOr<journal_format::Image>>([&](auto done) {
+    journal_format::read_image(disk.files(), done, journal_format::ImageFor::kCheck, fail);
+  });
+  ASSERT_EQ(image.status(), absl::OkStatus());
+  (void)image->scan(image->in_place);
+  EXPECT_EQ(image->failure, absl::UnavailableError("gone"));
+}
+
 }  // namespace
 }  // namespace synod::testing

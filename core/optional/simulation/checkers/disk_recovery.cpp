@@ -23,7 +23,7 @@ std::vector<RecoverySource> sources_on(const Workload::Nodes& nodes) {
       RecoverySource& source = sources.emplace_back();
       source.findings = compare(node->ledger(), image, files);
       source.image.in_place = files;
-      for (const auto& [name, stored] : files) source.image.content[stored] = image.at(stored);
+      for (const auto& [name, stored] : files) source.image.files[stored].add(image.at(stored));
     }
   }
   return sources;

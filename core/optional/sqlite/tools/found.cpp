@@ -2,11 +2,11 @@
 // begin with an empty database: the log starts after a snapshot.
 #include <algorithm>
 #include <filesystem>
+#include <memory>
 #include <utility>
 
 #include <absl/cleanup/cleanup.h>
 
-#include <synod/hash.hpp>
 #include <synod/journal.hpp>
 
 #include "base/dangling_link.hpp"
@@ -36,48 +36,21 @@ GenesisMap genesis_of(const Founding& founding) {
   return genesis;
 }
 
-// Saves a snapshot, a section at a time.
-class SnapshotStream {
- public:
-  SnapshotStream(Disk& disk, Journal& journal, const protocol::SnapshotHead& head)
-      : disk_(disk), journal_(journal), unsaved_(protocol::begin_snapshot(head)) {}
-
-  void add(std::span<const std::byte> section) {
-    constexpr std::size_t kPartBytes = 8 << 20;
-    ByteWriter(unsaved_).u64(section.size());
-    ByteWriter(unsaved_).raw(section);
-    if (unsaved_.size() >= kPartBytes) save(false);
-  }
-  void finish() { save(true); }
-
- private:
-  void save(bool is_last) {
-    checksum_.add(unsaved_);
-    if (is_last) ByteWriter(unsaved_).u64(checksum_.value());
-    const std::uint64_t offset = std::exchange(saved_, saved_ + unsaved_.size());
-    const SnapshotPart part{kFoundingRound, offset, Payload::of(std::exchange(unsaved_, {})),
-                            saved_, is_last};
-    database::require(disk_.wait<absl::Status>([&](auto done) { journal_.save(part, done); }));
-  }
-
-  Disk& disk_;
-  Journal& journal_;
-  Bytes unsaved_;
-  std::uint64_t saved_ = 0;
-  RunningFingerprint checksum_;
-};
-
-void save_snapshot(const std::string& path, SnapshotStream stream) {
+absl::Status read_sections(const std::string& path, TakeBytes take) {
+  const auto add = [take](std::span<const std::byte> content) {
+    Bytes section;
+    protocol::add_section(section, content);
+    return take(section);
+  };
   const database::File file(path, O_RDONLY);
   const std::uint64_t size = std::filesystem::file_size(path);
-  stream.add(std::as_bytes(std::span(disk::kFirstPiece)));
+  absl::Status status = add(std::as_bytes(std::span(disk::kFirstPiece)));
   Bytes part(1 << 20);
-  for (std::uint64_t at = 0; at < size; at += part.size()) {
+  for (std::uint64_t at = 0; status.ok() && at < size; at += part.size()) {
     const std::span bytes = std::span(part).first(file.read(at, part));
-    stream.add(detail::piece_of_file(at / part.size(), at, bytes, at + part.size() >= size));
+    status = add(detail::piece_of_file(at / part.size(), at, bytes, at + part.size() >= size));
   }
-  stream.add({});  // The fields are those of a new state.
-  stream.finish();
+  return status.ok() ? add({}) : status;  // The fields are those of a new state.
 }
 
 // Returns warnings.
@@ -111,26 +84,20 @@ std::vector<std::string> copy_for_nodes(const std::string& file, const std::stri
 
 void write_founding_journal(Disk& disk, ClusterId name, const GenesisMap& genesis,
                             const std::string& copy) {
-  // The records come first, as in write_new_journal().
-  Journal journal(disk.files(), {.cluster = name, .node = genesis.survivor->member.id});
-  database::require(
-      disk.wait<absl::StatusOr<Loaded>>([&](auto done) { journal.load(done); }).status());
-  const WriteBatch records{{IdentityRecord{genesis.survivor->incarnation}, GenesisRecord{genesis},
-                            CommitMarkRecord{kFoundingRound}},
-                           true,
-                           kFoundingRound};
-  const WriteBatch empty;
-  for (const WriteBatch* each : {&records, &empty}) {
-    database::require(
-        disk.wait<absl::Status>([&](auto done) { (void)journal.write(*each, done); }));
-  }
   const protocol::SnapshotHead head{kFoundingRound,
                                     system_seed(),
                                     {genesis, {}, kFoundingRound, {}, 0},
                                     RoundNum(),
                                     protocol::Origins(genesis.origins_max),
                                     genesis.version};
-  save_snapshot(copy, SnapshotStream(disk, journal, head));
+  protocol::Salvage::Memory memory{
+      {IdentityRecord{genesis.survivor->incarnation}, GenesisRecord{genesis},
+       CommitMarkRecord{kFoundingRound}},
+      std::make_shared<Snapshot>(
+          Snapshot{kFoundingRound, protocol::sealed(protocol::begin_snapshot(head))})};
+  database::require(write_new_journal(
+      disk, {.cluster = name, .node = genesis.survivor->member.id}, std::move(memory),
+      {.read = [&copy](TakeBytes take) { return read_sections(copy, take); }}));
 }
 
 // Requires: it was empty.

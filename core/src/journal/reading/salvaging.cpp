@@ -22,7 +22,7 @@ SoundSnapshots newest_snapshots(const Image& image, const Image::Places& places,
   for (auto place = places.rbegin(); place != places.rend(); ++place) {
     const std::optional<RoundNum> round = snapshot_round(place->first);
     if (!round.has_value()) continue;
-    const Bytes& content = image.content.at(place->second);
+    const Bytes& content = image.files.at(place->second).content;
     SnapshotHeader header;
     (void)get(content, header);
     const auto snapshot = read_snapshot(image.owner(), header.memory, *round, content);
@@ -54,12 +54,10 @@ std::vector<Record> founding_records(const std::vector<Record>& chain, const Sna
 
 std::vector<Record> sound_records(const Image& image, const Image::Places& places) {
   std::vector<Record> records;
-  std::uint16_t sector_bytes = 0;
-  for (const auto& [name, stored] : places) {
-    const std::optional<std::uint64_t> sequence = segment_sequence(name);
-    if (sequence.has_value())
-      read_sound_batches(*sequence, image.content.at(stored), sector_bytes, records);
-  }
+  image.read_batches(places, [&](const BatchHeader& /*header*/, const std::vector<Record>& batch) {
+    records.append_range(batch);
+    return true;
+  });
   return records;
 }
 

@@ -36,6 +36,8 @@ class Salvage {
   [[nodiscard]] ClusterId old_cluster() const {
     return genesis_.has_value() ? identity_of(name_, *genesis_) : ClusterId();
   }
+  // The snapshot whose state the result has; null without one.
+  [[nodiscard]] const SnapshotPtr& snapshot() const { return snapshot_; }
 
   struct Result {
     std::string refusal;  // If not empty, the rest means nothing.
