@@ -73,8 +73,8 @@ absl::Status read_backup_body(std::ifstream& file, const SnapshotHeader& header,
 }
 
 // The state lies between `first` and the seal.
-StateSource state_in_backup(const std::string& path, const SnapshotHeader& header,
-                            std::uint64_t first) {
+StreamedState state_in_backup(const std::string& path, const SnapshotHeader& header,
+                              std::uint64_t first) {
   const std::uint64_t end = header.body_bytes - protocol::kSealBytes;
   const auto read = [=](TakeBytes take) {
     std::ifstream file(path, std::ios::binary);

@@ -19,7 +19,7 @@ struct BackupFile {
   synod::RoundNum round;
   synod::SnapshotPtr snapshot;  // Null after BackupUse::kCheck.
   synod::journal_format::Completeness completeness = synod::journal_format::Completeness::kUnknown;
-  StateSource state = {};  // Reads the file again, and fails unless it is unchanged.
+  StreamedState state = {};  // Reads the file again, and fails unless it is unchanged.
 };
 
 enum class BackupUse : std::uint8_t {

@@ -9,11 +9,12 @@
 namespace {
 
 // Saves a snapshot in parts. The disk writes one part while the caller reads the next.
-class SnapshotStream {
+class NewSnapshotFile {
  public:
-  SnapshotStream(Disk& disk, synod::Journal& journal, synod::RoundNum round, std::uint64_t size_min)
+  NewSnapshotFile(Disk& disk, synod::Journal& journal, synod::RoundNum round,
+                  std::uint64_t size_min)
       : disk_(disk), journal_(journal), round_(round), size_min_(size_min) {}
-  ~SnapshotStream() { wait().IgnoreError(); }
+  ~NewSnapshotFile() { wait().IgnoreError(); }
 
   absl::Status add(std::span<const std::byte> bytes) {
     checksum_.add(bytes);
@@ -67,7 +68,8 @@ absl::Status check_is_new(Disk& disk) {
 // The records come first: without their snapshot no node votes with them, but a snapshot without
 // the records would look like a whole journal.
 absl::Status write_new_journal(Disk& disk, const synod::JournalOptions& options,
-                               synod::protocol::Salvage::Memory memory, const StateSource& state) {
+                               synod::protocol::Salvage::Memory memory,
+                               const StreamedState& state) {
   synod::Journal journal(disk.files(), options);
   absl::Status status =
       disk.wait<absl::StatusOr<synod::Loaded>>([&](auto done) { journal.load(done); }).status();
@@ -86,7 +88,7 @@ absl::Status write_new_journal(Disk& disk, const synod::JournalOptions& options,
     return disk.wait<absl::Status>(
         [&](auto done) { journal.save(as_part(memory.snapshot), done); });
   }
-  SnapshotStream stream(disk, journal, memory.snapshot->round, bytes.size() + state.bytes_min);
+  NewSnapshotFile stream(disk, journal, memory.snapshot->round, bytes.size() + state.bytes_min);
   status = stream.add(std::span(bytes).first(bytes.size() - synod::protocol::kSealBytes));
   if (status.ok()) status = state.read([&stream](auto part) { return stream.add(part); });
   return status.ok() ? stream.seal() : status;

@@ -16,7 +16,7 @@
 using TakeBytes = absl::FunctionRef<absl::Status(std::span<const std::byte>)>;
 
 // The sections between the head of a snapshot and its seal, which may be too large for the memory.
-struct StateSource {
+struct StreamedState {
   std::uint64_t bytes_min = 0;
   // Hands them over in order. An error means that what it has handed over must not be used.
   std::function<absl::Status(TakeBytes)> read = nullptr;
@@ -28,4 +28,4 @@ struct StateSource {
 // If `state` is given, the snapshot in `memory` must end after its head.
 [[nodiscard]] absl::Status write_new_journal(Disk& disk, const synod::JournalOptions& options,
                                              synod::protocol::Salvage::Memory memory,
-                                             const StateSource& state = {});
+                                             const StreamedState& state = {});

@@ -82,7 +82,7 @@ void print_possible_loss(const tools::RollCall& roll_call, Output& output) {
 }
 
 absl::Status write_journal(const std::string& directory, const Owner& owner,
-                           protocol::Salvage::Memory memory, const StateSource& state) {
+                           protocol::Salvage::Memory memory, const StreamedState& state) {
   Disk disk(directory);
   if (absl::Status status = check_is_new(disk); !status.ok()) return status;
   absl::Status status = write_new_journal(disk, {.cluster = owner.cluster, .node = owner.node},

@@ -79,10 +79,10 @@ protocol::Salvage::Result Survivors::finish(NodeId survivor,
   return salvage_->finish(survivor, first, leap_to);
 }
 
-StateSource Survivors::state() const {
+StreamedState Survivors::state() const {
   const bool is_used =
       newest_backup_.has_value() && newest_backup_->snapshot == salvage_->snapshot();
-  return is_used && backups_ == BackupUse::kHead ? newest_backup_->state : StateSource();
+  return is_used && backups_ == BackupUse::kHead ? newest_backup_->state : StreamedState();
 }
 
 absl::Status Survivors::add_owner(const Owner& owner) {

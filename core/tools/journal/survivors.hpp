@@ -45,7 +45,7 @@ class Survivors {
   [[nodiscard]] protocol::Salvage::Result finish(NodeId survivor,
                                                  std::optional<RoundNum> leap_to = {}) const;
   // With BackupUse::kHead, this is what the snapshot of finish() lacks, if that is from a backup.
-  [[nodiscard]] StateSource state() const;
+  [[nodiscard]] StreamedState state() const;
 
  private:
   // A journal that cannot be used by itself. It waits for a source that shows its cluster.
