@@ -349,8 +349,10 @@ TEST_F(DelegationTest, AnEntryThatTheLeaderHasClosedWaitsForTheOriginsOwnLog) {
   append(2, 200);
   append(2, 201);
   pass(1);
-  for (AppendRequest& request : context(1).appends)
-    request.done(to_status({.kind = AppendErrorKind::kClosed, .fate = Fate::kDidNotHappen}));
+  context(1).appends.at(0).done(
+      to_status({.kind = AppendErrorKind::kClosed, .fate = Fate::kDidNotHappen}));
+  context(1).appends.at(1).done(
+      to_status({.kind = AppendErrorKind::kReused, .fate = Fate::kDidNotHappen}));
   pass(1);
   EXPECT_TRUE(context(2).failed.empty());
   apply(2, 200, 9);

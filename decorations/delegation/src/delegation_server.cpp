@@ -58,6 +58,8 @@ void Delegation::Implementation::on_served(const delegation::Path& path, const E
   if (!result.ok()) {
     answer.kind = delegation::AnswerKind::kFailed;
     answer.error = append_error(result.status()).value_or(AppendError{});
+    // The answer names only the id, so the origin's own log must tell which entry was refused.
+    if (answer.error.kind == AppendErrorKind::kReused) answer.error.kind = AppendErrorKind::kClosed;
   }
   put(path, std::move(answer));
 }

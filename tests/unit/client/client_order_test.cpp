@@ -81,6 +81,12 @@ TEST_F(ClientOrderTest, TheAppendsAfterAReusedNumberMayTakeEffect) {
   EXPECT_THAT(fates_, ElementsAre(Fate::kUnknown, Fate::kUnknown, Fate::kUnknown));
 }
 
+TEST_F(ClientOrderTest, ASuccessDoesNotProveAnAppendWhoseNumberAnotherEntryHas) {
+  answer(in_flight_[2]);
+  refuse(in_flight_[0], AppendErrorKind::kReused, Fate::kDidNotHappen);
+  EXPECT_THAT(fates_, ElementsAre(Fate::kUnknown, ::testing::_, Fate::kHappened));
+}
+
 TEST_F(ClientOrderTest, ASuccessProvesTheEarlierAppends) {
   answer(in_flight_[2]);
   refuse(in_flight_[0], AppendErrorKind::kSessionEnded, Fate::kUnknown);

@@ -23,13 +23,24 @@ class KeyedAppendsTest : public ::testing::Test {
     return std::format("00000000-{:04x}-7000-8000-000000000000", date);
   }
   void append(std::uint64_t node, const std::string& key, std::uint64_t content) {
-    const std::string text = std::format("<{}/{}>", key, content);
+    append_as({}, node, std::format("<{}/{}>", key, content), key);
+  }
+  void append_as(const EntryId& id, std::uint64_t node, const std::string& text,
+                 const std::string& key = "") {
     AppendRequest request = SmallCluster::request_for(text);
-    request.entry.enclose(Caller::server(), EntryKey::of("", key));
+    request.entry.id = id;
+    if (!key.empty()) request.entry.enclose(Caller::server(), EntryKey::of("", key));
     request.done = [this, text](absl::StatusOr<AppendReceipt> result) {
       told_.push_back({text, std::move(result)});
     };
     cluster_.node(node).upgrades.append(std::move(request));
+  }
+  [[nodiscard]] OriginId open_session(bool is_ordered = false) {
+    SessionId session;
+    cluster_.node(1).sessions.open({.nonce = 7, .ordered = is_ordered}, Timestamp::max(),
+                                   [&session](const auto& opened) { session = opened.value(); });
+    EXPECT_TRUE(cluster_.wait([&session] { return !session.is_nil(); }));
+    return session.origin;
   }
   [[nodiscard]] bool wait_for(std::size_t count) {
     return cluster_.wait([this, count] { return told_.size() >= count; });
@@ -109,22 +120,46 @@ TEST_F(KeyedAppendsTest, AnOlderFormatRefusesAKey) {
 
 TEST_F(KeyedAppendsTest, OfTwoEntriesThatRaceForANumberOfASessionOneIsRefused) {
   cluster_.start_all();
-  SessionId session;
-  cluster_.node(1).sessions.open({.nonce = 7}, Timestamp::max(),
-                                 [&session](const auto& opened) { session = opened.value(); });
-  ASSERT_TRUE(cluster_.wait([&session] { return !session.is_nil(); }));
+  const OriginId session = open_session();
   for (const std::uint64_t node : {1, 2}) {
-    const std::string text = std::format("<number/{}>", node);
-    AppendRequest request = SmallCluster::request_for(text);
-    request.entry.id = {session.origin, 1};
-    request.done = [this, text](absl::StatusOr<AppendReceipt> result) {
-      told_.push_back({text, std::move(result)});
-    };
-    cluster_.node(node).upgrades.append(std::move(request));
+    append_as({session, node}, 1, std::format("<{}/a>", node));
+    append_as({session, node}, node, std::format("<{}/b>", node));
+    ASSERT_TRUE(wait_for(2 * node));
+    const auto& refused = told_[told_.size() - (told_.back().result.ok() ? 2 : 1)].result;
+    EXPECT_EQ(append_error(refused.status()).value().kind, AppendErrorKind::kReused);
   }
-  ASSERT_TRUE(wait_for(2));
-  EXPECT_NE(told_[0].result.ok(), told_[1].result.ok());
+  EXPECT_EQ(cluster_.effects.size(), 2u);
   check_effects();
+}
+
+// The second and the third come from copies of the first one's process.
+TEST_F(KeyedAppendsTest, AnEqualEntryWithAnotherKeyDoesNotGetTheOutcomeOfItsNumber) {
+  cluster_.start_all();
+  const EntryId id{open_session(), 1};
+  append_as(id, 1, "<same/>", "first");
+  append_as(id, 1, "<same/>", "at once");
+  ASSERT_TRUE(wait_for(2));
+  append_as(id, 1, "<same/>", "later");
+  ASSERT_TRUE(wait_for(3));
+  EXPECT_TRUE(told_[1].result.ok());
+  for (const std::size_t place : {0, 2}) {
+    const AppendError error = append_error(told_[place].result.status()).value();
+    EXPECT_EQ(error.kind, AppendErrorKind::kReleased);
+    EXPECT_EQ(error.fate, Fate::kUnknown);
+  }
+}
+
+TEST_F(KeyedAppendsTest, AnEntryThatCameTooEarlyGoesOnAfterARepeat) {
+  cluster_.start_all();
+  append(1, "k", 0);
+  const OriginId session = open_session(/*is_ordered=*/true);
+  append_as({session, 2}, 1, "<second/>");
+  cluster_.world.run_for(std::chrono::milliseconds(500));
+  ASSERT_EQ(told_.size(), 1u);
+  append_as({session, 1}, 1, "<k/0>", "k");
+  ASSERT_TRUE(wait_for(3));
+  EXPECT_TRUE(told_[1].result.value().repeat);
+  EXPECT_TRUE(told_[2].result.ok()) << told_[2].result.status();
 }
 
 }  // namespace

@@ -423,10 +423,14 @@ TEST_F(RunnerOriginTest, TwoEntriesWithOneNumberDoNotShareAnAttempt) {
   const EntryId id{{RoundNum(5), 0}, 1};
   append_as(id, "x");
   append_as(id, "y");
-  ASSERT_EQ(results.size(), 1u);
-  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kInvalid);
-  EXPECT_EQ(error_of(0).fate, Fate::kUnknown);
-  EXPECT_EQ(asked().size(), 1u);
+  ASSERT_EQ(asked().size(), 1u);
+  ASSERT_TRUE(results.empty());
+  script().fates[id] = EntryFate::kReleased;  // By a later round of the same turn.
+  say(effect(asked().at(0), 9));
+  ASSERT_EQ(results.size(), 2u);
+  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kReused);
+  EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
+  EXPECT_TRUE(results[1].second.ok());
   runner->shut_down({});
   run();
 }

@@ -24,12 +24,6 @@ Timestamp certain_by(const AppendTerms& terms) {
                                                  : Timestamp::max();
 }
 
-// Whether an attempt is under way that may have an effect after the append has ended.
-bool is_out(const AppendWaiter& waiter) {
-  return waiter.state == AppendWaiter::State::kInReplica ||
-         waiter.state == AppendWaiter::State::kTaken;
-}
-
 // These errors are also what a failed state leads to.
 bool is_symptom(AppendErrorKind kind) {
   return kind == AppendErrorKind::kDeadline || kind == AppendErrorKind::kNoState ||
@@ -47,6 +41,12 @@ std::optional<Payload> outcome_in(const protocol::AppliedRun& applied, RoundNum 
 }
 
 }  // namespace
+
+bool is_same_append(const Entry& a, const Entry& b) {
+  return a.payload == b.payload ||
+         (a.has_key() == b.has_key() && (!a.has_key() || a.key() == b.key()) &&
+          std::ranges::equal(a.content(), b.content()));
+}
 
 void AppendFates::on(const protocol::AppliedRun& applied) {
   const bool took_effect = !applied.skipped || applied.skipped == SkipReason::kNoop ||
@@ -66,10 +66,17 @@ void AppendFates::on(const protocol::AppliedRun& applied) {
   if (slot == kNoWaiter) return round.next();
   const std::span<const Entry> waiting = waiters_[slot].entries();
   std::size_t count = std::min<std::uint64_t>(waiting.size(), applied.end.above(round));
-  if (!waiters_[slot].own) count = count_not_displaced(waiting.first(count), entries);
+  // A client may have given one number to two entries. The table of origins cannot tell: an older
+  // format has no prints, and a later round of this turn may have released the number.
+  const bool is_of_client = !waiters_[slot].own && !entries[0].id.origin.is_nil();
+  for (WaiterSlot each = slot; is_of_client && each != kNoWaiter; each = waiters_[each].next) {
+    const auto other =
+        std::ranges::mismatch(std::span(entries, count), waiters_[each].entries(), is_same_append);
+    count = other.in1 - std::span(entries, count).begin();
+  }
   if (count == 0) {
-    end_all_by_fate(entries[0].id);
-    return round.next();
+    end_displaced_by(entries[0]);
+    return round;
   }
   SYNOD_CHECK(entries[count - 1].id == waiting[count - 1].id, "Both runs count alike.");
   if (count < waiting.size()) SYNOD_MARK("runner.part-of-a-run-takes-effect");
@@ -87,21 +94,20 @@ void AppendFates::on(const protocol::AppliedRun& applied) {
   return round.plus(count);
 }
 
-// A client may have given the same number to another entry, at another node.
-std::size_t AppendFates::count_not_displaced(std::span<const Entry> waiting,
-                                             const Entry* applied) const {
-  for (std::size_t place = 0; place < waiting.size(); ++place) {
-    const Entry& entry = waiting[place];
-    if (entry.payload != applied[place].payload && shared_.replica->recall(entry).is_reused)
-      return place;
+void AppendFates::end_displaced_by(const Entry& applied) {
+  for (WaiterSlot next = waiters_.isolate(applied.id); next != kNoWaiter;) {
+    const WaiterSlot slot = std::exchange(next, waiters_[next].next);
+    if (!is_same_append(waiters_[slot].entry(), applied)) end_as_displaced(slot);
   }
-  return waiting.size();
 }
 
-void AppendFates::end_all_by_fate(const EntryId& id) {
-  for (WaiterSlot slot = waiters_.isolate(id); slot != kNoWaiter; slot = waiters_.find(id)) {
-    end_by_fate(slot);
-  }
+// To a caller with a key, kReused would say that the key is spent, and that no repeat has happened.
+void AppendFates::end_as_displaced(WaiterSlot slot) {
+  if (!waiters_[slot].entry().has_key())
+    return complete(slot, {.kind = AppendErrorKind::kReused, .fate = Fate::kDidNotHappen});
+  complete(slot, {.kind = AppendErrorKind::kReleased,
+                  .fate = Fate::kUnknown,
+                  .detail = "another entry has its number in the session: repeat it with its key"});
 }
 
 void AppendFates::on_skipped(const protocol::AppliedRun& applied) {
@@ -141,7 +147,11 @@ void AppendFates::on_origin_change(const Entry& entry) {
   if (closed == nullptr) {
     return;
   }
-  for (const EntryId& id : closed->ids) end_all_by_fate(id);
+  for (const EntryId& id : closed->ids) {
+    for (WaiterSlot slot = waiters_.isolate(id); slot != kNoWaiter; slot = waiters_.find(id)) {
+      end_by_fate(slot);
+    }
+  }
 }
 
 void AppendFates::end_by_fate(WaiterSlot slot) {
@@ -150,7 +160,8 @@ void AppendFates::end_by_fate(WaiterSlot slot) {
   const EntryId id = waiter.id();
   const EntryFate fate = shared_.replica->fate_of(id);
   Recollection known = shared_.replica->recall(waiter.entry());
-  if (fate == EntryFate::kHappened || fate == EntryFate::kClosed) {
+  if (fate == EntryFate::kHappened && known.is_reused) return end_as_displaced(slot);
+  if (fate == EntryFate::kClosed) {
     if (known.is_reused)
       return complete(slot, {.kind = AppendErrorKind::kReused, .fate = Fate::kDidNotHappen});
     if (known.is_out_of_date) return complete(slot, {.kind = AppendErrorKind::kKeyOutOfDate});
@@ -217,9 +228,7 @@ void AppendFates::tell_callers() {
 void AppendFates::end(WaiterSlot slot, AppendError error) {
   AppendWaiter& waiter = waiters_[slot];
   SYNOD_CHECK(waiter.size() == 1, "Each append has an error of its own.");
-  // The leader has this verdict from the log, so it holds for every attempt.
-  error.fate = error.kind == AppendErrorKind::kReused ? Fate::kDidNotHappen
-                                                      : fate_of_all(error.fate, waiter.possible);
+  error.fate = fate_of_all(error.fate, waiter.possible);
   // No retry cures a refusal by the leader's voter, so a client would be left with an unknown fate.
   const bool is_last_word = waiter.own || (error.kind == AppendErrorKind::kUnacceptable &&
                                            waiter.terms.on_behalf_of == NodeId(0));
@@ -266,7 +275,7 @@ void AppendFates::fail_overdue() {
           "an earlier entry of its ordered stream has not arrived: see the error of that call";
     }
     error.kind = AppendErrorKind::kDeadline;
-    error.fate = is_out(waiter) ? Fate::kUnknown : Fate::kDidNotHappen;
+    error.fate = waiter.is_out() ? Fate::kUnknown : Fate::kDidNotHappen;
     end(slot, std::move(error));
   }
   if (overdue_at_ == Timestamp::max()) return;
@@ -280,7 +289,7 @@ void AppendFates::end_all(const AppendError& refusal) {
     if (waiter.state != AppendWaiter::State::kFree) {
       SYNOD_MARK("runner.ends-with-appends-waiting");
       AppendError error = refusal;
-      error.fate = fate_of_all(error.fate, waiter.possible || is_out(waiter));
+      error.fate = fate_of_all(error.fate, waiter.possible || waiter.is_out());
       complete(slot, std::move(error));
     }
   }
@@ -298,7 +307,7 @@ void AppendFates::end_cancelled() {
     if (waiter.size() != 1 || waiter.cancellation == nullptr) continue;
     const bool has_copy = waiter.next != kNoWaiter || waiters_.find(waiter.id()) != slot;
     const Fate fate =
-        fate_of_all(Fate::kDidNotHappen, waiter.possible || is_out(waiter) || has_copy);
+        fate_of_all(Fate::kDidNotHappen, waiter.possible || waiter.is_out() || has_copy);
     if (!waiter.cancellation->ends_with(fate)) continue;
     AppendWaiter removed = waiters_.remove(slot);
     cancel(removed, fate);

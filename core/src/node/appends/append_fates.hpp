@@ -17,6 +17,9 @@
 
 namespace synod {
 
+// For two entries with one id. Their callers do not count, because a retry may take another way.
+[[nodiscard]] bool is_same_append(const Entry& a, const Entry& b);
+
 // Tells each caller once, and only in run_completions(). An append that ends leaves `waiters`, and
 // releases its number in the own row. Only a success ends a run as a whole: the functions that get
 // a slot or a waiter require that it has one append.
@@ -69,10 +72,9 @@ class AppendFates {
   // Ends the appends that took effect in `round` and the next ones, as far as they form a run.
   // Returns the round after them.
   [[nodiscard]] RoundNum complete_from(const protocol::AppliedRun& applied, RoundNum round);
-  // How many of `waiting` come before the first whose number went to another entry of `applied`.
-  [[nodiscard]] std::size_t count_not_displaced(std::span<const Entry> waiting,
-                                                const Entry* applied) const;
-  void end_all_by_fate(const EntryId& id);
+  // Ends the appends that have the number of `applied`, but another entry.
+  void end_displaced_by(const Entry& applied);
+  void end_as_displaced(WaiterSlot slot);
   void on_skipped(const protocol::AppliedRun& applied);
   RunResult& complete(WaiterSlot slot, std::size_t count, AppendReceipt&& first);
   void cancel(AppendWaiter& waiter, Fate fate);

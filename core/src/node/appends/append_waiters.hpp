@@ -154,6 +154,9 @@ struct AppendProgress {
   bool possible = false;     // An attempt may have taken effect, or may still do so.
   bool was_overdue = false;  // `last_error` then says so already.
   const Cancellation* cancellation = nullptr;  // The callers keep it alive.
+
+  // Whether an attempt is under way that may have an effect after the append has ended.
+  [[nodiscard]] bool is_out() const { return state == State::kInReplica || state == State::kTaken; }
 };
 
 // It has several appends only until one of them needs more than a first attempt. So a waiter with

@@ -185,6 +185,14 @@ bool same_attempt(const AppendTerms& a, const AppendTerms& b) {
   return a.rounds == b.rounds && a.importance == b.importance;
 }
 
+// Answers name only the id, so two different entries with one id take turns until the log decides.
+bool has_rival(const Entry& entry, AppendWaiters& waiters) {
+  for (WaiterSlot slot = waiters.begin_at(entry.id); slot != kNoWaiter; slot = waiters[slot].next) {
+    if (waiters[slot].is_out() && !is_same_append(waiters[slot].entry(), entry)) return true;
+  }
+  return false;
+}
+
 AppendError reused_number() {
   return {.kind = AppendErrorKind::kInvalid,
           .fate = Fate::kUnknown,
@@ -221,10 +229,12 @@ void Appends::attempt(AppendWaiter&& waiter) {
     const WaiterSlot slot = waiters_.add(std::move(waiter));
     return is_reused ? fates_.complete(slot, reused_number()) : fates_.end_by_fate(slot);
   }
-  if (const WaiterSlot other = waiter.own ? kNoWaiter : waiters_.begin_at(id); other != kNoWaiter) {
-    if (!(waiters_[other].entry().shared_content() == waiter.entry().shared_content())) {
-      return fates_.complete(waiters_.add(std::move(waiter)), reused_number());
-    }
+  if (!waiter.own && has_rival(waiter.entry(), waiters_)) {
+    ++waiter.attempts;
+    return attempt_failed(waiters_.add(std::move(waiter)),
+                          {.kind = AppendErrorKind::kOverloaded,
+                           .fate = Fate::kDidNotHappen,
+                           .detail = "another entry with the same number is under way"});
   }
   if (early_.has_one_before(id)) return hold_back(waiters_.add(std::move(waiter)));
   // The replica refuses such an entry for certain. Once a decoration takes it, its fate is unknown.
@@ -430,7 +440,7 @@ void Appends::hold_back(WaiterSlot slot) {
 }
 
 void Appends::resume_early(const protocol::AppliedRun& applied) {
-  if (!applied.skipped.has_value()) {
+  if (!applied.skipped.has_value() || applied.skipped == SkipReason::kKeyRepeat) {
     for (RoundNum round = applied.first; round < applied.end; round = round.next()) {
       early_.take_after(applied.held.at(round).id, resumed_);
     }

@@ -31,6 +31,14 @@ namespace synod {
                     .detail = "an earlier append of this ordered stream has failed"});
 }
 
+// These errors may mean that a copy of the process has given the number to another entry.
+[[nodiscard]] inline bool may_be_displaced(const absl::Status& result) {
+  const std::optional<AppendError> error = append_error(result);
+  return error.has_value() &&
+         (error->kind == AppendErrorKind::kReused || error->kind == AppendErrorKind::kReleased ||
+          error->kind == AppendErrorKind::kInvalid);
+}
+
 // The entries that take effect are a prefix of the calls. So a success speaks for all earlier
 // calls, and a failure for all later ones.
 template <class Value>
@@ -102,7 +110,7 @@ class CallOrder {
   void judge(Result& result) {
     const Fate fate = fate_in(result.status());
     if (fate == Fate::kHappened) return;
-    if (first_ < last_effect_) {
+    if (first_ < last_effect_ && !may_be_displaced(result.status())) {
       result = to_status({.kind = AppendErrorKind::kAlreadyApplied,
                           .fate = Fate::kHappened,
                           .detail = "its answer was lost, but a later entry has taken effect"});

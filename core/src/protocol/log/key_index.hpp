@@ -9,9 +9,27 @@
 #include <utility>
 #include <vector>
 
+#include <synod/hash.hpp>
+
 #include "base/prefetch.hpp"
 
 namespace synod::protocol {
+
+// Users choose their keys, so without a secret they could fill one stretch of the index. The system
+// places a program and its stack at random, and no verdict depends on the secret.
+[[nodiscard]] inline std::uint64_t secret_of_key_index() {
+  const char on_stack = 0;
+  static const std::uint64_t secret = mix(mix(std::bit_cast<std::uintptr_t>(&on_stack)) ^
+                                          std::bit_cast<std::uintptr_t>(&secret_of_key_index));
+  return secret;
+}
+
+// The index uses the low bits, and takes 0 for a free slot.
+[[nodiscard]] std::uint32_t index_hash_of(const auto& key,
+                                          std::uint64_t secret = secret_of_key_index()) {
+  return static_cast<std::uint32_t>(mix(mix(mix(secret ^ key.user) ^ key.high) ^ key.low)) |
+         1u << 31;
+}
 
 // A hash table with linear probing, at most half full, of which nothing depends on the order. It is
 // only a cache: a copy is empty, so that a copy of the keys stays cheap until somebody searches it.

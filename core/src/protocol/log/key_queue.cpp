@@ -3,18 +3,11 @@
 #include <cstring>
 #include <ranges>
 
-#include <synod/hash.hpp>
-
 namespace synod::protocol {
 namespace {
 
 constexpr std::uint64_t kKeysOfPage = KeyPages::kPageBytes / sizeof(KeyQueue::Known);
 static_assert(sizeof(KeyQueue::Known) == 32 && std::endian::native == std::endian::little);
-
-// The index uses the low bits, and takes 0 for a free slot.
-std::uint32_t index_hash_of(const auto& key) {
-  return static_cast<std::uint32_t>(mix(mix(key.user ^ key.high) ^ key.low)) | 1u << 31;
-}
 
 // The number of the key whose outcome begins the page. An empty page lies above all keys.
 std::uint64_t first_key_on(const KeyPages& outcomes, std::uint64_t page) {

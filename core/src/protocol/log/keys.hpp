@@ -17,7 +17,7 @@
 
 namespace synod::protocol {
 
-// Tells an entry from another one with the same key, or with the same number in a session.
+// Tells an entry from another one with the same key.
 [[nodiscard]] std::uint32_t print_of_content(const Entry& entry);
 
 // Part of the replicated state. It holds `room` dated keys, and as many others. It forgets a key

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
 namespace synod::protocol {
@@ -12,6 +13,13 @@ namespace {
 constexpr std::size_t kRunsOfRowMax = 65'536;
 // Twice as many as a session can have outcomes, because half of them may be released.
 constexpr std::size_t kPrintsOfRowMax = 2 * kOutcomeBytesMax / kOutcomeOverhead;
+
+// Equal contents with different keys are different appends.
+std::uint32_t print_in_session(const Entry& entry) {
+  if (!entry.has_key()) return print_of_content(entry);
+  const EntryKey key = entry.key();
+  return print_of_content(entry) ^ static_cast<std::uint32_t>(mix(mix(key.high) ^ key.low));
+}
 
 }  // namespace
 
@@ -70,13 +78,13 @@ void Origins::Row::keep_print(const Entry& entry) {
     all.erase(all.begin(), std::ranges::lower_bound(all, low, {}, &Print::number));
   if (!is_session() || entry.id.number < low || all.size() >= kPrintsOfRowMax) return;
   all.insert(std::ranges::upper_bound(all, entry.id.number, {}, &Print::number),
-             {entry.id.number, print_of_content(entry)});
+             {entry.id.number, print_in_session(entry)});
 }
 
 bool Origins::Row::has_another(const Entry& entry) const {
   const auto found = std::ranges::lower_bound(prints.items, entry.id.number, {}, &Print::number);
   return found != prints.items.end() && found->number == entry.id.number &&
-         found->content != print_of_content(entry);
+         found->content != print_in_session(entry);
 }
 
 std::uint64_t Origins::Row::next() const {

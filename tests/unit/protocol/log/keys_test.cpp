@@ -1,5 +1,6 @@
 #include "protocol/log/keys.hpp"
 
+#include <array>
 #include <chrono>
 #include <format>
 #include <map>
@@ -66,6 +67,20 @@ TEST(EntryKeyTest, TravelsInTheEnvelope) {
   EXPECT_EQ(entry.key(), EntryKey::of("ann", uuid(5), 9));
   EXPECT_EQ(entry.caller(), Caller::client("ann"));
   EXPECT_EQ(entry.shared_content().text(), "hello");
+}
+
+// Random hashes would take 63% of the slots.
+TEST(KeyIndexTest, KeysInARowSpreadAndSoDoKeysThatAimAtOneSlot) {
+  constexpr std::uint32_t kSlots = 1024;
+  std::array<std::set<std::uint32_t>, 3> taken;
+  for (std::uint64_t i = 0; i < kSlots; ++i) {
+    taken[0].insert(index_hash_of(EntryKey::of("", uuid(i))) % kSlots);
+    taken[1].insert(index_hash_of(EntryKey::of("", uuid(5, i))) % kSlots);
+    const EntryKey aimed{.high = i, .low = mix(i)};
+    ASSERT_EQ(index_hash_of(aimed, 0), index_hash_of(EntryKey(), 0));
+    taken[2].insert(index_hash_of(aimed) % kSlots);
+  }
+  for (const std::set<std::uint32_t>& slots : taken) EXPECT_GT(slots.size(), kSlots / 2);
 }
 
 TEST_F(KeysTest, ARepeatMatchesByItsBytesOrItsRequest) {
