@@ -50,8 +50,8 @@ class Feed final : public FeedSource {
     // The latest entries, for consumers that keep up.
     std::uint64_t memory_bytes = 8u << 20;
     // How many positions in the journal the node remembers, for consumers that are further behind.
-    // Any other call first reads from the last snapshot before its round.
-    std::size_t readers_max = 8;
+    // Together they hold about 128 MiB at most. Any other call reads a piece of the journal again.
+    std::size_t readers_max = 256;
     // Calls that wait. One more fails with kOverloaded.
     std::size_t calls_max = 4096;
   };

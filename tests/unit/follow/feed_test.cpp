@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include <vector>
 
 #include <gmock/gmock.h>
 
@@ -162,6 +163,60 @@ TEST(FeedTest, AReaderSkipsWhatTheStateHasSkipped) {
   Consumer consumer{middle, {cluster.effects.begin(), cluster.effects.upper_bound(middle)}};
   EXPECT_EQ(cluster.consume(2, consumer), absl::OkStatus());
   EXPECT_EQ(consumer.entries, cluster.effects);
+}
+
+// Each seventh entry repeats a key, so no reader can do without verdicts.
+void append_with_repeats(FeedCluster& cluster, int count) {
+  for (int i = 0; i < count; ++i) {
+    const std::string key = std::to_string(i % 7 == 6 ? i / 7 * 7 : i);
+    Entry entry = FeedCluster::request_for(key + std::string(200, '.')).entry;
+    entry.enclose(Caller::server(), EntryKey::of("", key));
+    cluster.append_raw(1, std::move(entry));
+  }
+}
+
+// After a restart, `count` consumers that begin far apart take turns to ask node 1 for a page,
+// until each has 300 entries. The last in the log asks first. Returns the bytes read for an entry.
+double bytes_for_each_entry(FeedCluster& cluster, std::size_t count) {
+  constexpr std::size_t kTaken = 300;
+  cluster.end(1, false);
+  cluster.start_all();
+  cluster.world.run_for(1s);
+  const std::vector<std::pair<RoundNum, std::string>> log(std::from_range, cluster.effects);
+  std::vector<std::size_t> places(count);
+  for (std::size_t i = 0; i < count; ++i)
+    places[i] = (count - 1 - i) * (log.size() - kTaken - 20) / count;
+  const std::uint64_t before = cluster.disk(1).counts().bytes_read;
+  std::size_t entries = 0;
+  while (entries < count * kTaken && !::testing::Test::HasFailure()) {
+    for (std::size_t& place : places) {
+      const Page page = cluster.page_after(1, log.at(place).first.previous());
+      EXPECT_TRUE(page.ok() && !page->entries.empty()) << page.status();
+      for (const Followed<Payload>& each : page.value_or(FeedPage<Payload>()).entries) {
+        EXPECT_EQ(each.round, log.at(place).first);
+        EXPECT_TRUE(log.at(place).second.ends_with(each.entry.text()));
+        place = std::min(place + 1, log.size() - 1);
+        ++entries;
+      }
+    }
+  }
+  return static_cast<double>(cluster.disk(1).counts().bytes_read - before) /
+         static_cast<double>(entries);
+}
+
+TEST(FeedTest, ManyConsumersThatLagReadLittleMoreForEachEntryThanOne) {
+  FeedCluster cluster;
+  cluster.options.replica.snapshot_every_bytes = 64u << 10;
+  cluster.start_all();
+  append_with_repeats(cluster, 1400);
+  ASSERT_EQ(cluster.effects.size(), 1200u);
+  ASSERT_GT(cluster.kept(1, "kept-head-").size(), 3u);
+  const double alone = bytes_for_each_entry(cluster, 1);
+  for (const std::size_t count : {16, 100})
+    EXPECT_LT(bytes_for_each_entry(cluster, count), 1.5 * alone) << count;
+  // A consumer that has lost its reader goes back by a piece, and not to a snapshot.
+  cluster.feed_options.readers_max = 1;
+  EXPECT_LT(bytes_for_each_entry(cluster, 16), 4 * alone);
 }
 
 TEST(FeedTest, ANodeThatHasInstalledASnapshotNamesItsGapAndAnotherOneFillsIt) {

@@ -89,6 +89,41 @@ TEST_F(LogReplayTest, TheDigestOfASnapshotProvesAcceptancesWithoutAMark) {
   EXPECT_EQ(letters(), "ab");
 }
 
+TEST_F(LogReplayTest, AReplayFromABookmarkGetsWhatWasHeldAndStopsWhereTheVerdictsEnd) {
+  replay_.add(AcceptedRecord{placed(1, 'a')}, {.number = 1});
+  replay_.add(AcceptedRecord{placed(2, 'b')}, {.number = 2});
+  replay_.add(CommitMarkRecord{RoundNum(1)}, {.number = 3});
+  const Bookmark from = replay_.bookmark({.number = 4});
+  EXPECT_EQ(from.place.number, 2u);
+  Stretches known;
+  known.add({from, {true, false}});
+  LogReplay replay(from, known, digests_, Selection::kEffects);
+  for (const std::uint64_t round : {2, 3, 4}) replay.add(AcceptedRecord{placed(round, 'b')});
+  replay.add(CommitMarkRecord{RoundNum(4)});
+  EXPECT_TRUE(replay.lacks_verdict());
+  const FeedPage<Payload> page = replay.window().page(RoundNum(1), 4096);
+  ASSERT_EQ(page.entries.size(), 1u);
+  EXPECT_EQ(page.entries[0].round, RoundNum(3));
+  EXPECT_EQ(page.through, RoundNum(3));
+}
+
+TEST(StretchesTest, NoStretchHidesAnotherAndSmallOnesJoin) {
+  Stretches known;
+  const auto add = [&known](std::uint64_t after, std::size_t count, std::uint64_t segment) {
+    known.add({{RoundNum(after), 0, {.segment = segment}}, std::vector<bool>(count)});
+  };
+  add(2, 2, 1);
+  add(0, 10, 2);
+  add(5, 1, 3);
+  add(10, 5, 2);
+  for (std::uint64_t after = 0; after < 15; ++after)
+    EXPECT_EQ(known.find(RoundNum(after)), known.find(RoundNum(14))) << after;
+  EXPECT_NE(known.find(RoundNum(14)), nullptr);
+  EXPECT_EQ(known.find(RoundNum(15)), nullptr);
+  known.forget_before_segment(3);
+  EXPECT_EQ(known.find(RoundNum(0)), nullptr);
+}
+
 TEST_F(LogReplayTest, ANodeThatLagsGetsEveryChosenRoundWithItsNumber) {
   LogReplay replay({}, digests_, LogReplay::kAllApplied, Selection::kAllRounds);
   PlacedEntry noop = placed(1, 'a');

@@ -66,8 +66,9 @@ struct DiskCounts {
   std::uint64_t lost_writes = 0;  // Unsynced writes that a power failure lost.
   std::uint64_t torn_writes = 0;  // Writes that survived in part.
   std::uint64_t changes = 0;      // Of existing files, by rot(), overwrite() and put().
+  std::uint64_t bytes_read = 0;
   SYNOD_PRINTED(operations, read_errors, write_errors, open_errors, rename_errors, sync_errors,
-                refused, misread, lost_writes, torn_writes, changes);
+                refused, misread, lost_writes, torn_writes, changes, bytes_read);
 };
 
 // Where a trap springs: before the operation, in the middle of it, or after it but before its

@@ -224,6 +224,7 @@ void SimulatedDisk::Handle::read_part(const std::string& name, std::uint64_t off
                         done = std::move(done)](const absl::Status& started) mutable {
     const auto part_of = [&](std::span<const std::byte> whole) {
       const auto rest = whole.subspan(std::min(offset, whole.size()));
+      disk_->counts_.bytes_read += std::min(size, rest.size());
       return Bytes(rest.data(), rest.data() + std::min(size, rest.size()));
     };
     if (!started.ok()) return tell(done, started);
@@ -254,6 +255,7 @@ absl::StatusOr<Bytes> SimulatedDisk::Handle::read_disk(const std::string& name,
   for (const Unsynced& unsynced : file.unsynced) {
     if (!unsynced.given_up) overlay(unsynced, part);
   }
+  disk_->counts_.bytes_read += part.bytes.size();
   return std::move(part.bytes);
 }
 

@@ -22,6 +22,7 @@ class EntryWindow {
 
   [[nodiscard]] RoundNum after() const { return after_; }
   [[nodiscard]] RoundNum through() const { return through_; }
+  [[nodiscard]] std::uint64_t bytes() const { return bytes_; }  // Without rounds().
   [[nodiscard]] bool has_entry_after(RoundNum round) const {
     return !entries_.empty() && entries_.back().round > round;
   }

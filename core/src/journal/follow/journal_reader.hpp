@@ -25,6 +25,9 @@ class JournalReader : public std::enable_shared_from_this<JournalReader> {
 
   // `kept` must outlive the reader, and have the start's segment.
   JournalReader(const KeptFiles& kept, ReplayStart start, Selection selection);
+  // This one needs no head. It fails where the verdicts of `known` end.
+  JournalReader(const KeptFiles& kept, const Bookmark& from, const Stretches& known,
+                Selection selection);
 
   // Whether read() has work. Only a new batch changes that from false to true.
   [[nodiscard]] bool may_read() const;
@@ -36,7 +39,8 @@ class JournalReader : public std::enable_shared_from_this<JournalReader> {
   [[nodiscard]] const absl::Status& failure() const { return failure_; }
   [[nodiscard]] const EntryWindow& window() const { return replay_->window(); }
   void drop_through(RoundNum round) { replay_->window().drop_through(round); }
-  [[nodiscard]] std::uint64_t segment() const { return segment_; }
+  [[nodiscard]] const BatchPlace& next() const { return next_; }
+  [[nodiscard]] LogReplay& replay() { return *replay_; }
 
  private:
   void read_head(Done done);
@@ -49,11 +53,8 @@ class JournalReader : public std::enable_shared_from_this<JournalReader> {
   Selection selection_;
   std::optional<LogReplay> replay_;  // Never empty.
   bool has_head_;
-  std::uint64_t segment_;
-  std::uint64_t offset_ = journal_format::kSegmentHeaderBytes;
-  std::uint64_t batch_;                    // The next one.
-  std::uint64_t batch_bytes_ = 0;          // Its size, if it did not fit into the last piece.
-  std::optional<std::uint32_t> checksum_;  // Of the one before.
+  BatchPlace next_;
+  std::uint64_t batch_bytes_ = 0;  // The size of the next batch, if the last piece was too short.
   absl::Status failure_;
 };
 

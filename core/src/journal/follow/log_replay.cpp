@@ -20,13 +20,33 @@ LogReplay::LogReplay(protocol::SnapshotHead head, const Digests& digests, const 
       digest_(head.digest),
       is_founded_(head.round > RoundNum(0)) {}
 
-void LogReplay::add(const Record& record) {
+LogReplay::LogReplay(const Bookmark& from, const Stretches& known, const Digests& digests,
+                     Selection selection)
+    : digests_(digests),
+      applied_(kAllApplied),
+      selection_(selection),
+      window_(from.after),
+      known_(&known),
+      origins_(0),
+      digest_(from.digest),
+      is_founded_(true) {}
+
+Bookmark LogReplay::bookmark(const BatchPlace& next) const {
+  Bookmark mark{window_.through(), digest_, next};
+  for (const auto& [round, held] : held_) {
+    if (held.place.number < mark.place.number) mark.place = held.place;
+  }
+  return mark;
+}
+
+void LogReplay::add(const Record& record, const BatchPlace& place) {
   if (has_gap_) return;
   if (const auto* const accepted = std::get_if<AcceptedRecord>(&record)) {
     const PlacedRun& run = accepted->run;
-    for (RoundNum at = run.first; at < run.end(); at = at.next()) hold(run.placed(at), false);
+    for (RoundNum at = run.first; at < run.end(); at = at.next())
+      hold(run.placed(at), false, place);
   } else if (const auto* const committed = std::get_if<CommittedRecord>(&record)) {
-    hold(committed->placed, true);
+    hold(committed->placed, true, place);
   } else if (const auto* const mark = std::get_if<CommitMarkRecord>(&record)) {
     cross_snapshots(mark->round);
     apply_through(mark->round);
@@ -44,10 +64,12 @@ void LogReplay::add_checkpoint(RoundNum round) {
   cross_snapshots(round);
 }
 
-void LogReplay::hold(PlacedEntry placed, bool is_committed) {
+void LogReplay::hold(PlacedEntry placed, bool is_committed, const BatchPlace& place) {
   if (placed.round <= window_.through()) return;
   Held& held = held_.try_emplace(held_.end(), placed.round)->second;
-  if (!held.is_committed) held = {placed.coord, std::move(placed.entry), is_committed};
+  if (held.is_committed) return;
+  held_payload_bytes_ += placed.entry.payload.size() - held.entry.payload.size();
+  held = {placed.coord, std::move(placed.entry), is_committed, place};
 }
 
 // 1. The node accepts an entry, but another one is chosen. 2. It installs a snapshot above that
@@ -85,14 +107,22 @@ bool LogReplay::knows_next(RoundNum mark) const {
 
 void LogReplay::apply_next() {
   const auto& [round, held] = *held_.begin();
-  const bool is_void = std::ranges::binary_search(applied_.voids, round);
-  if (selection_ == Selection::kAllRounds) {
-    window_.add_round({round, held.coord, held.entry});
+  bool is_skipped = false;
+  if (known_ == nullptr) {
+    const bool is_void = std::ranges::binary_search(applied_.voids, round);
+    is_skipped =
+        selection_ == Selection::kEffects &&
+        protocol::skip_reason(origins_, time_step_, round, held.entry, is_void).has_value();
+    is_skipped_.push_back(is_skipped);
+  } else if (const Stretch* const stretch = known_->find(round.previous())) {
+    is_skipped = stretch->is_skipped[round.previous().above(stretch->from.after)];
   } else {
-    window_.add(
-        held.entry,
-        protocol::skip_reason(origins_, time_step_, round, held.entry, is_void).has_value());
+    has_gap_ = lacks_verdict_ = true;
+    return;
   }
+  selection_ == Selection::kAllRounds ? window_.add_round({round, held.coord, held.entry})
+                                      : window_.add(held.entry, is_skipped);
+  held_payload_bytes_ -= held.entry.payload.size();
   digest_ = protocol::Learner::digest_after(digest_, round, held.entry);
   held_.erase(held_.begin());
 }

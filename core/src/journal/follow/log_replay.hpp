@@ -3,11 +3,13 @@
 
 #include <cstdint>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include <synod/record.hpp>
 
 #include "journal/follow/entry_window.hpp"
+#include "journal/follow/stretches.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace synod::follow {
@@ -31,24 +33,41 @@ class LogReplay {
   // head's round. For round 0 they begin with the journal's first batch, and the head is empty.
   LogReplay(protocol::SnapshotHead head, const Digests& digests,
             const AppliedLog& applied = kAllApplied, Selection selection = Selection::kEffects);
+  // It takes its verdicts from `known`, which must outlive it, and stops where those end.
+  LogReplay(const Bookmark& from, const Stretches& known, const Digests& digests,
+            Selection selection);
 
-  void add(const Record& record);
+  // `place` is that of the record's batch.
+  void add(const Record& record, const BatchPlace& place = {});
   // The next records are those of a checkpoint.
   void add_checkpoint(RoundNum round);
 
   // The journal lacks the round after window().through().
   [[nodiscard]] bool has_gap() const { return has_gap_; }
+  // The gap lies only in the stretches.
+  [[nodiscard]] bool lacks_verdict() const { return lacks_verdict_; }
+  // For the end of the window. `next` is the place of the first batch that was not added.
+  [[nodiscard]] Bookmark bookmark(const BatchPlace& next) const;
+  // The verdicts that it has worked out since the last call.
+  [[nodiscard]] std::vector<bool> take_verdicts() { return std::exchange(is_skipped_, {}); }
+  // About as much memory as its entries take.
+  [[nodiscard]] std::uint64_t bytes() const {
+    return window_.bytes() + held_payload_bytes_ + held_.size() * kHeldBytes;
+  }
   [[nodiscard]] EntryWindow& window() { return window_; }
   [[nodiscard]] const EntryWindow& window() const { return window_; }
 
  private:
+  static constexpr std::uint64_t kHeldBytes = 200;
+
   struct Held {
     CoordNum coord;
     Entry entry;
     bool is_committed = false;
+    BatchPlace place;
   };
 
-  void hold(PlacedEntry placed, bool is_committed);
+  void hold(PlacedEntry placed, bool is_committed, const BatchPlace& place);
   void cross_snapshots(RoundNum up_to);
   [[nodiscard]] bool leads_to(RoundNum round, std::uint64_t digest) const;
   void apply_through(RoundNum round);
@@ -60,12 +79,16 @@ class LogReplay {
   const AppliedLog& applied_;
   Selection selection_;
   EntryWindow window_;
+  const Stretches* known_ = nullptr;  // If it is null, the table of origins decides.
+  std::vector<bool> is_skipped_;
   protocol::Origins origins_;
   RoundNum time_step_;
   std::uint64_t digest_;
   bool is_founded_;
   bool has_gap_ = false;
+  bool lacks_verdict_ = false;
   std::map<RoundNum, Held> held_;  // Above the window: no more than the node itself has held.
+  std::uint64_t held_payload_bytes_ = 0;
 };
 
 }  // namespace synod::follow

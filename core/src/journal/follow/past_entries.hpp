@@ -5,6 +5,7 @@
 #include <functional>
 #include <list>
 #include <memory>
+#include <vector>
 
 #include <absl/status/statusor.h>
 
@@ -13,7 +14,9 @@
 
 namespace synod::follow {
 
-// Keeps a few readers where their consumers have left off. One of them reads at a time.
+// A single reader, the scout, has a table of origins, which may be large. It leaves its verdicts
+// and bookmarks in Stretches. All other readers begin at a bookmark, and stay where their consumers
+// have left off. Only the scout's failures reach a consumer. One reader reads at a time.
 class PastEntries {
  public:
   // `on_progress` is called whenever look() may get further, never inside that call.
@@ -39,13 +42,22 @@ class PastEntries {
 
   [[nodiscard]] Places::iterator find(RoundNum after);
   [[nodiscard]] absl::Status go_on(Places::iterator place, RoundNum after);
-  [[nodiscard]] std::shared_ptr<JournalReader> make_reader(ReplayStart start, RoundNum after) const;
+  [[nodiscard]] absl::Status scout_for(RoundNum after, const std::optional<ReplayStart>& start);
+  void read_with_scout();
+  void end_read();
+  void forget_outdated();
 
   std::shared_ptr<KeptFiles> kept_;
   Selection selection_;
   std::size_t readers_max_;
   std::function<void()> on_progress_;
-  Places places_;  // The last one was used last.
+  Stretches stretches_;
+  std::vector<RoundNum> voids_;  // Those that the verdicts have taken into account.
+  Places places_;                // The last one was used last.
+  std::shared_ptr<JournalReader> scout_;
+  // The scout turns elsewhere only once it has reached this round, or passed this batch.
+  RoundNum goal_round_;
+  std::uint64_t goal_batch_ = 0;
   bool is_reading_ = false;
 };
 
