@@ -8,7 +8,7 @@ constexpr std::size_t kWalkedMax = 128;
 
 // Version 0 searches only among the members with the lowest score.
 bool searches_one_score(const Call& call, const SortedSet& sorted) {
-  return call.version == 0 || sorted.at_rank(0)->first == sorted.at_rank(sorted.size() - 1)->first;
+  return call.version == 0 || sorted.at_rank(0)->score == sorted.at_rank(sorted.size() - 1)->score;
 }
 
 }  // namespace
@@ -30,12 +30,12 @@ NameRange::Cut::Cut(Text word, bool is_max) {
 std::size_t NameRange::Cut::rank_in(const Call& call, const SortedSet& sorted) const {
   if (!next.has_value()) return sorted.size();
   if (searches_one_score(call, sorted))
-    return sorted.count_below({sorted.at_rank(0)->first, *next});
+    return sorted.count_below({sorted.at_rank(0)->score, *next});
   std::size_t low = 0;
   for (std::size_t high = sorted.size(); low < high;) {
     call.database.work().spend(kStep + next->size());
     const std::size_t middle = low + (high - low) / 2;
-    follows(sorted.at_rank(middle)->second) ? low = middle + 1 : high = middle;
+    follows(sorted.at_rank(middle)->name) ? low = middle + 1 : high = middle;
   }
   return low;
 }
@@ -54,7 +54,7 @@ Range NameRange::ranks_in(const Call& call, const SortedSet& sorted, bool is_rev
 // From the first member that has reached the range, up to the next one that is beyond it.
 Range NameRange::walk(const SortedSet& sorted, bool is_reversed, std::size_t offset) const {
   std::vector<Text> names;
-  for (auto at = sorted.at_rank(0); names.size() < sorted.size(); ++at) names.push_back(at->second);
+  for (auto at = sorted.at_rank(0); names.size() < sorted.size(); ++at) names.push_back(at->name);
   if (min_.follows(names.back()) || !max_.follows(names.front())) return {};
   if (is_reversed) std::ranges::reverse(names);
   const auto is_before = [&](Text name) {

@@ -18,8 +18,8 @@ struct Operand {
   std::size_t size() const { return plain != nullptr ? plain->size() : sorted->size(); }
   std::optional<double> find(Text member) const {
     if (plain != nullptr) return plain->contains(member) ? std::optional(weight) : std::nullopt;
-    const double* score = sorted->find(member);
-    return score != nullptr ? std::optional(weight * *score) : std::nullopt;
+    const std::optional<double> score = sorted->find(member);
+    return score.has_value() ? std::optional(weight * *score) : std::nullopt;
   }
   // Stops when `visit` returns false.
   bool each(const std::function<bool(Text member, double score)>& visit) const {
@@ -29,9 +29,10 @@ struct Operand {
       }
       return true;
     }
-    return std::ranges::all_of(sorted->elements(), [&](auto& it) {
-      return visit(it.text, std::isnan(weight * it.value) ? 0 : weight * it.value);
-    });
+    for (const auto& it : sorted->elements()) {
+      if (!visit(it.text, std::isnan(weight * it.value) ? 0 : weight * it.value)) return false;
+    }
+    return true;
   }
 };
 
@@ -118,8 +119,8 @@ void combine_sorted(Call& call) {
     if (kStores || !call.flag("withscores", with_scores)) take_formula_option(call, formula);
   }
   formula.evaluate([&](Text member, double score) {
-    const double* earlier = result->find(member);
-    result->put(member, earlier != nullptr ? formula.merge(*earlier, score) : score);
+    const std::optional<double> earlier = result->find(member);
+    result->put(member, earlier.has_value() ? formula.merge(*earlier, score) : score);
     return true;
   });
   if (kStores) return store_result(call, result);

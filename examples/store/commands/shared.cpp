@@ -21,7 +21,7 @@ void note_taken(Taken& taken, Database& database, const Record& record, const Po
   } else {
     const SortedSet& set = database.read<SortedSet>(taken.key);
     note(set.size(), [&](std::size_t at) {
-      return std::pair(set.at_rank(at)->second, set.at_rank(at)->first);
+      return std::pair(std::string(set.at_rank(at)->name), set.at_rank(at)->score);
     });
   }
 }
@@ -159,8 +159,8 @@ void reply_ranks(Reply& reply, const SortedSet& set, Range ranks, bool is_revers
   for (std::size_t i = 0; i < ranks.size(); ++i) {
     if (i > 0) is_reversed ? --at : ++at;
     if (with_scores) reply.pair();
-    reply.string(at->second);
-    if (with_scores) reply.score(at->first);
+    reply.string(at->name);
+    if (with_scores) reply.score(at->score);
   }
 }
 

@@ -58,7 +58,7 @@ std::vector<Text> elements_at(Database& database, Text key, std::deque<ElementNa
   std::vector<Text> all;
   if (record != nullptr && record->type() == Type::kSortedSet) {
     const SortedSet& sorted = database.read<SortedSet>(key);
-    for (auto at = sorted.at_rank(0); all.size() < sorted.size(); ++at) all.push_back(at->second);
+    for (auto at = sorted.at_rank(0); all.size() < sorted.size(); ++at) all.push_back(at->name);
   } else if (record != nullptr && record->type() == Type::kSet) {
     for (const Set::Element& member : database.read<Set>(key).elements()) {
       all.push_back(members.emplace_back(member.text));

@@ -88,8 +88,8 @@ void query_range(Call& call, RangeQuery query) {
     return reply_ranks(call.reply, sorted, range, query.is_reversed, query.with_scores);
   auto result = call.database.replace<SortedSet>(target);
   for (auto at = sorted.at_rank(range.begin); result->size() < range.size(); ++at) {
-    call.database.work().spend(3 * (kStep + at->second.size()));
-    result->put(at->second, at->first);
+    call.database.work().spend(3 * (kStep + at->name.size()));
+    result->put(at->name, at->score);
   }
   store_result(call, result);
 }

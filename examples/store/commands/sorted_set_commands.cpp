@@ -27,9 +27,9 @@ struct AddOptions {
   }
 
   // Nothing if a condition fails.
-  std::optional<double> next_score(const double* old, double score) const {
-    if (old == nullptr ? if_present : if_missing) return std::nullopt;
-    if (old == nullptr) return score;
+  std::optional<double> next_score(std::optional<double> old, double score) const {
+    if (!old.has_value() ? if_present : if_missing) return std::nullopt;
+    if (!old.has_value()) return score;
     if (increments) score += *old;
     require(!std::isnan(score), "ERR resulting score is not a number (NaN)");
     if ((if_greater && score <= *old) || (if_less && score >= *old)) return std::nullopt;
@@ -49,9 +49,9 @@ void zadd(Call& call) {
   std::size_t changes = 0;
   std::optional<double> score;
   for (const auto& [given, member] : pairs) {
-    const double* old = sorted->find(member);
+    const std::optional<double> old = sorted->find(member);
     score = options.next_score(old, given);
-    if (!score.has_value() || (old != nullptr && *old == *score)) continue;
+    if (!score.has_value() || old == score) continue;
     sorted.put(member, *score);
     ++changes;
   }
@@ -65,16 +65,16 @@ void zscore(Call& call) {
   const SortedSet& sorted = call.database.read<SortedSet>(call.next());
   if (kIsArray) call.reply.array(call.left());
   for (const Text member : call.rest()) {
-    const double* score = sorted.find(member);
-    score != nullptr ? call.reply.score(*score) : call.reply.null();
+    const std::optional<double> score = sorted.find(member);
+    score.has_value() ? call.reply.score(*score) : call.reply.null();
   }
 }
 
 template <bool kFirst>
 void zrank(Call& call) {
   const SortedSet& sorted = call.database.read<SortedSet>(call[1]);
-  const double* score = sorted.find(call[2]);
-  if (score == nullptr) return call.reply.null();
+  const std::optional<double> score = sorted.find(call[2]);
+  if (!score.has_value()) return call.reply.null();
   const std::size_t rank = sorted.count_below({*score, std::string(call[2])});
   call.reply.integer(kFirst == kLowest ? rank : sorted.size() - 1 - rank);
 }

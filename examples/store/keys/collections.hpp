@@ -1,11 +1,10 @@
-// Sorted sets, and the trees of large sets and hashes. Each counts the bytes of its elements.
+// The tree of a large set, hash or sorted set. It counts the bytes of its elements.
 #pragma once
 
 #include <string>
 #include <utility>
 
 #include <absl/container/btree_set.h>
-#include <ext/pb_ds/assoc_container.hpp>
 
 #include "store/keys/name.hpp"
 
@@ -58,30 +57,6 @@ class Dictionary {
 
   absl::btree_set<Element, ByHash> elements_;
   std::size_t bytes_ = 0;
-};
-
-// Holds each member twice: by name, and by score in a tree that knows the ranks.
-class SortedSet {
- public:
-  using Ranked = std::pair<double, std::string>;
-
-  [[nodiscard]] const auto& elements() const { return scores_.elements(); }
-  [[nodiscard]] std::size_t size() const { return scores_.size(); }
-  [[nodiscard]] std::size_t bytes() const { return scores_.bytes(); }
-  [[nodiscard]] const double* find(Text member) const { return scores_.find(member); }
-  // An iterator over Ranked.
-  [[nodiscard]] auto at_rank(std::size_t rank) const { return ranks_.find_by_order(rank); }
-  [[nodiscard]] std::size_t count_below(const Ranked& at) const { return ranks_.order_of_key(at); }
-
-  // Requires: `score` is not NaN.
-  void put(Text member, double score);
-  bool erase(Text member);
-
- private:
-  Dictionary<double> scores_;
-  __gnu_pbds::tree<Ranked, __gnu_pbds::null_type, std::less<>, __gnu_pbds::rb_tree_tag,
-                   __gnu_pbds::tree_order_statistics_node_update>
-      ranks_;
 };
 
 }  // namespace store

@@ -84,10 +84,11 @@ class Edit : public BasicEdit<T> {
   bool erase(Text name) {
     return (!this->is_in_place() || take_note_of(name)) && this->value().erase(name);
   }
-  auto take(std::size_t rank)
+  SortedSet::Ranked take(std::size_t rank)
     requires kHasScores
   {
-    auto taken = *this->value().at_rank(rank);
+    const SortedSet::Member member = *this->value().at_rank(rank);
+    SortedSet::Ranked taken(member.score, member.name);
     erase(taken.second);
     return taken;
   }

@@ -9,39 +9,30 @@ constexpr std::size_t kChunkBytesMax = 8192;
 
 }  // namespace
 
-Text List::Chunk::at(std::size_t index) const {
-  return Text(bytes).substr(starts[index], starts[index + 1] - starts[index]);
-}
-
-void List::Chunk::insert(std::size_t index, Text element) {
-  bytes.insert(starts[index], element);
-  starts.insert(starts.begin() + index, starts[index]);
-  while (++index < starts.size()) starts[index] += static_cast<std::uint32_t>(element.size());
-}
-
-void List::Chunk::erase(std::size_t index) {
-  const std::uint32_t length = starts[index + 1] - starts[index];
-  bytes.erase(starts[index], length);
-  starts.erase(starts.begin() + index);
-  for (; index < starts.size(); ++index) starts[index] -= length;
-  if (bytes.capacity() > 4 * bytes.size()) bytes.shrink_to_fit();
+List::List(Text bytes) {
+  PackedElements elements(bytes, PackedElements::Values::kNone);
+  size_ = elements.size();
+  bytes_ = elements.bytes();
+  if (size_ > 0) chunks_.push_back({0, std::move(elements)});
 }
 
 Text List::operator[](std::size_t index) const {
   const Place place = place_of(index);
-  return chunks_[place.chunk].at(place.index);
+  return chunks_[place.chunk].elements.name_at(place.index);
 }
 
 void List::insert(std::size_t index, Text element) {
   if (chunks_.empty()) chunks_.emplace_back();
   Place place = place_of(index);
-  if (const Chunk& found = chunks_[place.chunk]; found.bytes.size() > kChunkBytesMax) {
+  if (const Chunk& found = chunks_[place.chunk]; found.bytes() > kChunkBytesMax) {
     // A long element stays alone, so that its neighbours do not move it.
     const std::int64_t first = found.first + place.index;
     place = {place.chunk + place.index, 0};
     chunks_.insert(chunks_.begin() + place.chunk, Chunk{first});
+  } else if (element.size() > kChunkBytesMax && place.index < found.size()) {
+    split_at(place);  // Only the last element of a chunk may be long.
   }
-  chunks_[place.chunk].insert(place.index, element);
+  chunks_[place.chunk].elements.insert_at(place.index, element);
   bytes_ += element.size();
   on_resized(place.chunk, 1);
   const std::size_t before = chunks_.size();
@@ -52,8 +43,8 @@ void List::insert(std::size_t index, Text element) {
 std::string List::take(std::size_t index) {
   const Place place = place_of(index);
   Chunk& chunk = chunks_[place.chunk];
-  std::string element(chunk.at(place.index));
-  chunk.erase(place.index);
+  std::string element(chunk.elements.name_at(place.index));
+  chunk.elements.erase_at(place.index);
   bytes_ -= element.size();
   on_resized(place.chunk, -1);
   if (chunk.size() == 0) chunks_.erase(chunks_.begin() + place.chunk);
@@ -65,9 +56,9 @@ std::string List::take(std::size_t index) {
 void List::overwrite(std::size_t index, Text element) {
   const Place place = place_of(index);
   Chunk& chunk = chunks_[place.chunk];
-  bytes_ += element.size() - chunk.at(place.index).size();
-  chunk.erase(place.index);
-  chunk.insert(place.index, element);
+  bytes_ += element.size() - chunk.elements.name_at(place.index).size();
+  chunk.elements.erase_at(place.index);
+  chunk.elements.insert_at(place.index, element);
   split_if_full(place.chunk);
 }
 
@@ -102,27 +93,27 @@ void List::merge_if_small(std::size_t chunk) {
   Chunk& before = chunks_[chunk - 1];
   const Chunk& own = chunks_[chunk];
   if (before.size() + own.size() > kChunkElementsMax / 2) return;
-  if (before.bytes.size() + own.bytes.size() > kChunkBytesMax / 2) return;
-  for (std::size_t i = 0; i < own.size(); ++i) before.insert(before.size(), own.at(i));
+  if (before.bytes() + own.bytes() > kChunkBytesMax / 2) return;
+  for (std::size_t i = 0; i < own.size(); ++i)
+    before.elements.insert_at(before.size(), own.elements.name_at(i));
   chunks_.erase(chunks_.begin() + chunk);
 }
 
 void List::split_if_full(std::size_t chunk) {
   const std::size_t count = chunks_[chunk].size();
-  if (count == 1 || (count <= kChunkElementsMax && chunks_[chunk].bytes.size() <= kChunkBytesMax))
+  if (count == 1 || (count <= kChunkElementsMax && chunks_[chunk].bytes() <= kChunkBytesMax))
     return;
-  const Chunk whole = std::move(chunks_[chunk]);
-  const auto part = [&whole](std::size_t begin, std::size_t end) {
-    Chunk made{whole.first + static_cast<std::int64_t>(begin)};
-    made.bytes.reserve(whole.starts[end] - whole.starts[begin]);
-    made.starts.reserve(end - begin + 1);
-    for (std::size_t i = begin; i < end; ++i) made.insert(made.size(), whole.at(i));
-    return made;
-  };
-  chunks_[chunk] = part(0, whole.size() / 2);
-  chunks_.insert(chunks_.begin() + chunk + 1, part(whole.size() / 2, whole.size()));
+  split_at({chunk, count / 2});
   split_if_full(chunk + 1);
   split_if_full(chunk);
+}
+
+void List::split_at(Place place) {
+  const Chunk whole = std::move(chunks_[place.chunk]);
+  chunks_[place.chunk] = {whole.first, whole.elements.part(0, place.index)};
+  chunks_.insert(chunks_.begin() + place.chunk + 1,
+                 {whole.first + static_cast<std::int64_t>(place.index),
+                  whole.elements.part(place.index, whole.size())});
 }
 
 }  // namespace store

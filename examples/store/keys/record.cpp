@@ -16,7 +16,9 @@ Record::Record(Name key, Type type, Text packed, Digest of_packed) : hash_(key.h
 
 Record::Record(Name key, ValuePtr value, std::optional<Digest> known) : hash_(key.hash()) {
   if (is_small(*value)) {
-    *this = Record(key, type_of(*value), packer_of(*value)(Text::npos));
+    const std::optional<Text> packed = packed_bytes(*value);
+    *this = packed.has_value() ? Record(key, type_of(*value), *packed)
+                               : Record(key, type_of(*value), packer_of(*value)(Text::npos));
     return;
   }
   const auto key_bytes = static_cast<std::uint32_t>(key.name().size());
@@ -48,10 +50,7 @@ std::optional<Text> Record::field(Text name) const {
 }
 
 ValuePtr Record::unpacked() const {
-  if (large() != nullptr) return large();
-  ValuePtr value = empty_value(type());
-  unpack(bytes(), *value);
-  return value;
+  return large() != nullptr ? large() : small_value(type(), bytes());
 }
 
 void Record::Head::prefetch_text() {

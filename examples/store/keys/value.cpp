@@ -17,12 +17,12 @@ void write_element(const Hash::Element& element, ByteWriter out) {
   out.text(element.text);
   out.text(element.value);
 }
-void write_element(const Dictionary<double>::Element& element, ByteWriter out) {
+void write_element(const CompactDictionary<double>::Element& element, ByteWriter out) {
   out.text(element.text);
   out.f64(element.value);
 }
 
-Text read_text(ByteReader& in) { return in.text(in.left()); }
+Text read_text(ByteReader& in) { return as_text(in.raw(in.varint())); }
 
 void read_element(ByteReader& in, std::string& string) { string += as_text(in.raw(in.left())); }
 void read_element(ByteReader& in, List& list) { list.insert(list.size(), read_text(in)); }
@@ -58,6 +58,13 @@ Packer packer_for(const auto& collection) {
     for (; at != end && part.size() < bytes; ++at) write_element(*at, ByteWriter(part));
     return std::string(as_text(part));
   };
+}
+
+std::optional<Text> packed_bytes_in(const std::string& string) { return string; }
+std::optional<Text> packed_bytes_in(const Stream& /*stream*/) { return std::nullopt; }
+std::optional<Text> packed_bytes_in(const auto& collection) {
+  const PackedElements* elements = collection.packed();
+  return elements != nullptr ? std::optional(elements->packed()) : std::nullopt;
 }
 
 std::size_t bytes_in(const std::string& string) { return string.size(); }
@@ -97,6 +104,10 @@ Packer packer_of(const Value& value) {
   return std::visit([](const auto& each) { return packer_for(each); }, value);
 }
 
+std::optional<Text> packed_bytes(const Value& value) {
+  return std::visit([](const auto& each) { return packed_bytes_in(each); }, value);
+}
+
 std::optional<Text> packed_field(Text packed_hash, Text name) {
   for (ByteReader in(std::as_bytes(std::span(packed_hash))); in.ok() && in.left() > 0;) {
     const Text field = read_text(in), value = read_text(in);
@@ -121,6 +132,24 @@ ValuePtr empty_value(Type type) {
       return std::make_shared<Value>(std::in_place_type<Stream>);
   }
   throw std::runtime_error("a value has an unknown type");
+}
+
+ValuePtr small_value(Type type, Text packed) {
+  switch (type) {
+    case Type::kString:
+      return std::make_shared<Value>(std::in_place_type<std::string>, packed);
+    case Type::kList:
+      return std::make_shared<Value>(std::in_place_type<List>, packed);
+    case Type::kSet:
+      return std::make_shared<Value>(std::in_place_type<Set>, packed);
+    case Type::kSortedSet:
+      return std::make_shared<Value>(std::in_place_type<SortedSet>, packed);
+    case Type::kHash:
+      return std::make_shared<Value>(std::in_place_type<Hash>, packed);
+    case Type::kStream:
+      break;
+  }
+  throw std::runtime_error("a small value has an invalid type");
 }
 
 void unpack(Text packed, Value& into) {

@@ -1,8 +1,8 @@
 // A key's value, and its packed form: the elements one after the other. Small values are kept
 // packed, because a tree costs several times their size. Snapshots hold all values in that form.
 //
-// A collection of up to 128 elements and 4 KiB is packed. Most commands unpack all of it, so their
-// cost grows with its size.
+// A collection of up to 128 elements and 4 KiB is packed. Commands work on that form: see
+// packed_elements.hpp.
 #pragma once
 
 #include <functional>
@@ -10,8 +10,8 @@
 #include <string>
 #include <variant>
 
-#include "store/keys/compact_dictionary.hpp"
 #include "store/keys/list.hpp"
+#include "store/keys/sorted_set.hpp"
 #include "store/streams/stream.hpp"
 
 namespace store {
@@ -31,9 +31,6 @@ inline constexpr Type kTypeOf = std::same_as<T, List>        ? Type::kList
 [[nodiscard]] inline Type type_of(const Value& value) { return static_cast<Type>(value.index()); }
 [[nodiscard]] Text name_of(Type type);
 
-inline constexpr std::size_t kSmallBytesMax = 4096;
-inline constexpr std::size_t kSmallElementsMax = 128;
-
 // A string counts as one element. A stream counts by its weight, so it is never empty.
 [[nodiscard]] std::size_t size_of(const Value& value);
 // No stream is small: each XADD would unpack it.
@@ -45,11 +42,14 @@ inline constexpr std::size_t kSmallElementsMax = 128;
 // not change meanwhile.
 using Packer = std::function<std::string(std::size_t bytes)>;
 [[nodiscard]] Packer packer_of(const Value& value);
+// The same bytes, if the value holds them in one piece anyway.
+[[nodiscard]] std::optional<Text> packed_bytes(const Value& value);
 
 [[nodiscard]] std::optional<Text> packed_field(Text packed_hash, Text name);
 
 // These throw std::runtime_error if the type or the bytes are invalid.
 [[nodiscard]] ValuePtr empty_value(Type type);
+[[nodiscard]] ValuePtr small_value(Type type, Text packed);
 void unpack(Text packed, Value& into);
 
 }  // namespace store

@@ -138,7 +138,7 @@ void Usher::put_back(const Waiter& waiter) {
   } else {
     auto set = database_.edit<SortedSet>(taken.key);
     for (const auto& [member, score] : taken.elements) {
-      if (set->find(member) == nullptr) set.put(member, score);
+      if (!set->find(member).has_value()) set.put(member, score);
     }
     set.commit();
   }
