@@ -30,6 +30,8 @@ class Synod(ConanFile):
         linked = ["abseil/[>=20220623.1]", "asio/[>=1.22.1 <2]", "cereal/[>=1.3.2 <2]", "isa-l/[>=2.30.0 <3]"]
         if self.options.tls or self.options.http:
             linked += ["openssl/[>=3 <4]"]
+        if self.options.http:
+            linked += ["simdjson/[>=3.0.1 <5]"]
         if self.options.monitor:
             linked += ["prometheus-cpp/[>=1.0.1 <2]", "libmicrohttpd/[>=0.9.75 <2]"]
         if self.options.config:

@@ -3,7 +3,7 @@
 
 # To build the library and the examples. Debian 12 has no GCC 16, CMake 4.4 or Node.js 26: see docs/how-to/install.md.
 SYNOD_BUILD_PACKAGES=(binutils libc6-dev ninja-build ccache libasio-dev libcereal-dev libabsl-dev libisal-dev
-  libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev
+  libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev libsimdjson-dev
   libspdlog-dev libtomlplusplus-dev libsqlite3-dev liburing-dev liblua5.1-0-dev lua-bitop-dev libboost-dev)
 # To build and run the tests besides.
 SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium curl openssl iproute2

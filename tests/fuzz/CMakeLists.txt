@@ -36,7 +36,7 @@ set(certificate_uri_fuzz_sources ${optional}/tls/certificate.cpp ${optional}/tls
 set(client_messages_fuzz_links synod::node)
 set(client_messages_fuzz_sources ${optional}/requests/client_messages.cpp)
 set(http_request_fuzz_links synod::node synod::state Boost::headers absl::statusor
-                            absl::strings absl::time)
+                            absl::str_format absl::strings absl::time simdjson::simdjson)
 file(GLOB http_request_fuzz_sources ${optional}/http/json_*.cpp)
 list(APPEND http_request_fuzz_sources ${optional}/http/problem.cpp ${optional}/http/request_reader.cpp
                                       ${optional}/http/route.cpp)

@@ -10,6 +10,7 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/charconv.h>
+#include <absl/strings/str_format.h>
 #include <absl/time/time.h>
 
 #include <synod/detail/encoding/number_text.hpp>
@@ -115,19 +116,14 @@ std::optional<Nanoseconds> take_duration(std::string_view& text) {
   return std::nullopt;
 }
 
-// Such as "-1.5s". The standard's functions do not take 128 bits.
+// Such as "-1.5s". Abseil's durations are too short for std::chrono::minutes::max().
 std::string seconds_text(Nanoseconds time) {
-  std::string text = "s";
-  Nanoseconds rest = time < 0 ? -time : time;
-  for (int power = -9; power <= 0 || rest > 0; ++power, rest /= 10) {
-    const auto digit = static_cast<char>('0' + static_cast<int>(rest % 10));
-    const bool has_digits = text.size() > 1;
-    if (power == 0 && has_digits) text += '.';
-    if (power >= 0 || has_digits || digit != '0') text += digit;
-  }
-  if (time < 0) text += '-';
-  std::ranges::reverse(text);
-  return text;
+  const Nanoseconds length = time < 0 ? -time : time;
+  std::string text = absl::StrFormat("%s%d.%09d", time < 0 ? "-" : "",
+                                     length / kNanosecondsInSecond, length % kNanosecondsInSecond);
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.ends_with('.')) text.pop_back();
+  return text + 's';
 }
 
 }  // namespace

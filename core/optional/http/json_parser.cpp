@@ -1,141 +1,111 @@
-// Turns a text of RFC 8259 into the tokens of a Reader. A number keeps its spelling, because only
-// the type of its field tells what it means (ADR 111).
-#include <limits>
+// Collects the tokens of a Reader with simdjson. Its On-Demand API leaves a number as it is spelt,
+// and only the type of the field tells what that means (ADR 111).
+#include <algorithm>
+#include <new>
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/strip.h>
+#include <simdjson.h>
 
-#include <synod/detail/encoding/json_string.hpp>
 #include <synod/http/detail/json_text.hpp>
+#include <synod/text.hpp>
 
-#include "base/utf8.hpp"
 #include "http/json_stand_ins.hpp"
 
 namespace synod::json {
+namespace {
 
+// simdjson's own check has one error for a wrong spelling and for a number that no double holds.
+bool is_json_number(absl::string_view rest) {
+  const auto take = [&rest](absl::string_view word) { return absl::ConsumePrefix(&rest, word); };
+  const auto take_digits = [&rest] {
+    const auto digits = std::ranges::find_if_not(rest, absl::ascii_isdigit) - rest.begin();
+    rest.remove_prefix(digits);
+    return digits > 0;
+  };
+  take("-");
+  if (!(take("0") || take_digits()) || (take(".") && !take_digits())) return false;
+  if (!take("e") && !take("E")) return rest.empty();
+  if (!take("+")) take("-");
+  return take_digits() && rest.empty();
+}
+
+}  // namespace
+
+// Each text has its own, so that no thread keeps the memory of its largest text.
 class Reader::Parser {
  public:
-  Parser(Reader& reader, std::string_view text)
-      : tokens_(reader.tokens_), texts_(reader.texts_), size_(text.size()), rest_(text) {}
+  // simdjson reads beyond the end, so it needs a copy with padding. The copy is in brackets,
+  // because simdjson does not take a single string, number or word as a value.
+  Parser(Reader& reader, std::string_view text) : tokens_(reader.tokens_), texts_(reader.texts_) {
+    padded_.reserve(text.size() + 2 + simdjson::SIMDJSON_PADDING);
+    padded_.append("[").append(text).append("]").append(simdjson::SIMDJSON_PADDING, ' ');
+    texts_.reserve(padded_.size());
+  }
 
   void whole_text() {
-    const std::size_t valid = utf8::valid_bytes(rest_);
-    if (valid < size_) rest_.remove_prefix(valid);
-    require(valid == size_);
-    take(kByteOrderMark);
-    value(0);
-    require(rest_.empty());
+    const std::size_t size = padded_.size() - simdjson::SIMDJSON_PADDING;
+    const auto error = parser_.iterate(padded_.data(), size, padded_.size()).get(document_);
+    if (error == simdjson::MEMALLOC) throw std::bad_alloc();
+    if (error) refuse(std::string("this is not JSON: ") + simdjson::error_message(error));
+    for (auto element : checked(document_.get_array())) {
+      require(tokens_.empty());
+      add_value(checked(element), 0);
+    }
+    require(!tokens_.empty() && document_.current_location().error() == simdjson::OUT_OF_BOUNDS);
   }
 
  private:
-  // Takes a value and the blanks around it.
-  void value(std::size_t depth) {
-    skip_blanks();
-    if (rest_.starts_with('"')) {
-      string();
-    } else if (take("{")) {
-      members(Kind::kObject, "}", depth + 1);
-    } else if (take("[")) {
-      members(Kind::kArray, "]", depth + 1);
-    } else if (take("null")) {
-      tokens_.push_back({Kind::kNull});
-    } else if (take("true")) {
-      tokens_.push_back({Kind::kTrue});
-    } else if (take("false")) {
-      tokens_.push_back({Kind::kFalse});
-    } else {
-      number();
-    }
-    skip_blanks();
-  }
+  using Value = simdjson::ondemand::value;
+  using Type = simdjson::ondemand::json_type;
 
-  void members(Kind kind, std::string_view end, std::size_t depth) {
-    if (depth > kDepthMax)
+  void add_value(Value value, std::size_t depth) {
+    const Type type = checked(value.type());
+    if (type == Type::string) return add_string(checked(value.get_raw_json_string()));
+    if (type != Type::object && type != Type::array) return add_word(value.raw_json_token());
+    if (depth == kDepthMax)
       refuse("the JSON has more than " + std::to_string(kDepthMax) + " levels");
     const std::size_t place = tokens_.size();
-    tokens_.push_back({kind});
-    skip_blanks();
-    while (!take(end)) {
-      if (tokens_[place].size++ > 0) require(take(","));
-      if (kind == Kind::kObject) {
-        skip_blanks();
-        string();
-        skip_blanks();
-        require(take(":"));
+    tokens_.push_back({type == Type::object ? Kind::kObject : Kind::kArray});
+    if (type == Type::object) {
+      for (auto member : checked(value.get_object())) {
+        add_string(checked(member.key()));
+        add_value(checked(member.value()), depth + 1);
+        ++tokens_[place].size;
       }
-      value(depth);
+    } else {
+      for (auto element : checked(value.get_array())) {
+        add_value(checked(element), depth + 1);
+        ++tokens_[place].size;
+      }
     }
     tokens_[place].at = static_cast<std::uint32_t>(tokens_.size());
   }
 
-  void number() {
-    const std::string_view all = rest_;
-    take("-");
-    if (!take("0")) digits();
-    if (take(".")) digits();
-    if (take("e") || take("E")) {
-      if (!take("+")) take("-");
-      digits();
-    }
+  void add_word(std::string_view word) {
+    word = word.substr(0, word.find_last_not_of(" \t\n\r") + 1);
+    if (word == "null") return tokens_.push_back({Kind::kNull});
+    if (word == "true") return tokens_.push_back({Kind::kTrue});
+    if (word == "false") return tokens_.push_back({Kind::kFalse});
+    require(is_json_number({word.data(), word.size()}));
     const std::size_t first = texts_.size();
-    texts_ += all.substr(0, all.size() - rest_.size());
+    texts_ += word;
     add_text(Kind::kNumber, first);
   }
 
-  void digits() {
-    const auto has_digit = [this] { return !rest_.empty() && absl::ascii_isdigit(rest_[0]); };
-    require(has_digit());
-    while (has_digit()) rest_.remove_prefix(1);
-  }
-
-  void string() {
-    require(take("\""));
+  // No string grows when it is unescaped, so the size of `padded_` holds all with their padding.
+  void add_string(simdjson::ondemand::raw_json_string escaped) {
     const std::size_t first = texts_.size();
-    for (;;) {
-      const std::size_t plain = unescaped_json_bytes(rest_);
-      texts_ += rest_.substr(0, plain);
-      rest_.remove_prefix(plain);
-      if (take("\"")) break;
-      require(take("\\") && !rest_.empty());
-      escape();
-    }
-    replace_stand_ins(first);
+    simdjson::error_code error = simdjson::SUCCESS;
+    texts_.resize_and_overwrite(padded_.size(), [&](char* all, std::size_t /*size*/) {
+      auto* to = reinterpret_cast<std::uint8_t*>(all + first);
+      std::string_view text;
+      error = parser_.unescape(escaped, to).get(text);
+      return first + text.size();
+    });
+    if (error) fail_at(escaped.raw());
+    replace_stand_ins(texts_, first);
     add_text(Kind::kString, first);
-  }
-
-  // Takes what follows a backslash.
-  void escape() {
-    if (take("u")) {
-      char32_t code = code_unit();
-      if (code >> 10 == 0xd800 >> 10 && take("\\u")) {
-        const char32_t low = code_unit();
-        require(low >> 10 == 0xdc00 >> 10);
-        code = 0x1'0000 + ((code & 0x3ff) << 10 | (low & 0x3ff));
-      }
-      require(utf8::is_character(code));
-      return utf8::append(texts_, code);
-    }
-    const std::size_t place = std::string_view("n\"\\/bfrt").find(rest_[0]);
-    require(place != std::string_view::npos);
-    texts_ += "\n\"\\/\b\f\r\t"[place];
-    rest_.remove_prefix(1);
-  }
-
-  char32_t code_unit() {
-    std::uint16_t unit = 0;
-    require(rest_.size() >= 4 && parse_whole(rest_.substr(0, 4), unit, 16));
-    rest_.remove_prefix(4);
-    return unit;
-  }
-
-  void replace_stand_ins(std::size_t first) {
-    std::size_t to = texts_.find(kStandInStart, first);
-    if (to == std::string::npos) return;
-    for (std::string_view rest = std::string_view(texts_).substr(to); !rest.empty();) {
-      const utf8::Character next = utf8::first_of(rest);
-      texts_[to++] = is_stand_in(next.code) ? static_cast<char>(next.code) : rest[0];
-      rest.remove_prefix(is_stand_in(next.code) ? next.bytes : 1);
-    }
-    texts_.resize(to);
   }
 
   void add_text(Kind kind, std::size_t first) {
@@ -143,36 +113,35 @@ class Reader::Parser {
                        static_cast<std::uint32_t>(texts_.size() - first)});
   }
 
-  void skip_blanks() {
-    while (take(" ") || take("\n") || take("\t") || take("\r")) continue;
+  template <class T>
+  T checked(simdjson::simdjson_result<T> result) {
+    require(result.error() == simdjson::SUCCESS);
+    return std::move(result).value_unsafe();
   }
 
-  bool take(std::string_view word) {
-    const bool is_next = rest_.starts_with(word);
-    if (is_next) rest_.remove_prefix(word.size());
-    return is_next;
+  void require(bool is_right) {
+    if (is_right) return;
+    const auto place = document_.current_location();
+    fail_at(place.error() ? &padded_.back() : place.value_unsafe());
   }
 
-  void require(bool is_right) const {
-    if (!is_right) fail();
-  }
-  [[noreturn]] void fail() const {
-    refuse("this is not JSON in UTF-8: the first mistake is near byte " +
-           std::to_string(size_ - rest_.size() + 1));
+  [[noreturn]] void fail_at(const char* place) const {
+    place = std::min(place, &padded_.back() - simdjson::SIMDJSON_PADDING);
+    refuse("this is not JSON: the first mistake is near byte " +
+           std::to_string(place - padded_.data()));
   }
 
   std::vector<Token>& tokens_;
   std::string& texts_;
-  std::size_t size_;  // Of the whole text.
-  std::string_view rest_;
+  std::string padded_;
+  simdjson::ondemand::parser parser_;
+  simdjson::ondemand::document document_;
 };
 
 void Reader::parse(std::string_view text) {
-  if (text.size() > std::numeric_limits<std::uint32_t>::max()) refuse("the JSON has 4 GiB or more");
   tokens_.reserve(16);
-  texts_.reserve(text.size());
   levels_.reserve(4);
-  Parser(*this, text).whole_text();
+  Parser(*this, without_byte_order_mark(text)).whole_text();
   levels_.emplace_back();
 }
 

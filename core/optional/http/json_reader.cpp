@@ -3,6 +3,7 @@
 #include <utility>
 
 #include <absl/strings/escaping.h>
+#include <absl/strings/str_join.h>
 
 #include <synod/http/detail/json_text.hpp>
 
@@ -17,10 +18,7 @@ std::string from_base64(std::string_view text) {
 }
 
 std::string list_of(std::span<const std::string> names) {
-  std::string list;
-  for (const std::string& name : names)
-    list.append(list.empty() ? "\"" : ", \"").append(name) += '"';
-  return list;
+  return '"' + absl::StrJoin(names, R"(", ")") + '"';
 }
 
 }  // namespace

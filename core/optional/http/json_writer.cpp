@@ -1,13 +1,12 @@
 #include <algorithm>
 #include <stdexcept>
-#include <utility>
 
 #include <absl/strings/escaping.h>
+#include <simdjson.h>
 
 #include <synod/detail/encoding/json_string.hpp>
 #include <synod/http/detail/json_text.hpp>
 
-#include "base/utf8.hpp"
 #include "http/json_stand_ins.hpp"
 
 namespace synod::json {
@@ -17,18 +16,12 @@ namespace {
 // in the cache for its second pass. Base64 needs a multiple of three.
 constexpr std::size_t kStringPartBytes = 12 << 10;
 
-void append_valid_text(std::string& out, std::string_view text) {
-  for (std::size_t at = 0; (at = text.find(kStandInStart, at)) != std::string_view::npos;) {
-    const utf8::Character next = utf8::first_of(text.substr(at));
-    if (!is_stand_in(next.code)) {
-      at += next.bytes;
-      continue;
-    }
-    append_json_characters(out, text.substr(0, at));
-    for (const char byte : text.substr(at, next.bytes)) utf8::append(out, stand_in_for(byte));
-    text.remove_prefix(std::exchange(at, 0) + next.bytes);
-  }
-  append_json_characters(out, text);
+// The part does not end within a character, which has at most three bytes after its first.
+std::string_view first_part_of(std::string_view text) {
+  const std::size_t size_max = std::min(kStringPartBytes + 3, text.size());
+  std::size_t size = kStringPartBytes;
+  while (size < size_max && (text[size] & 0xc0) == 0x80) ++size;
+  return text.substr(0, size);
 }
 
 }  // namespace
@@ -93,13 +86,13 @@ void Writer::text(std::string_view value) {
   make_room(value.size() + 2);
   out_ += '"';
   while (!value.empty()) {
-    const std::size_t valid = utf8::valid_bytes(value.substr(0, kStringPartBytes));
-    if (valid > 0) {
-      append_valid_text(out_, value.substr(0, valid));
+    const std::string_view part = first_part_of(value);
+    if (simdjson::validate_utf8(part) && !part.contains(kStandInStart)) {
+      append_json_characters(out_, part);
     } else {
-      utf8::append(out_, stand_in_for(value[0]));
+      append_json_characters(out_, with_stand_ins(part));
     }
-    value.remove_prefix(std::max<std::size_t>(valid, 1));
+    value.remove_prefix(part.size());
     make_room(value.size() + 1);
   }
   out_ += '"';

@@ -89,7 +89,14 @@ std::string flaw_in_line(std::string_view line) {
   return {};
 }
 
-bool is_utf8(std::string_view text) { return utf8::valid_bytes(text) == text.size(); }
+bool is_utf8(std::string_view text) {
+  while (!text.empty()) {
+    const utf8::Character next = utf8::first_of(text);
+    if (next.code == utf8::kInvalid) return false;
+    text.remove_prefix(next.bytes);
+  }
+  return true;
+}
 
 std::string printable_text(std::string_view text, char control) {
   return with_escapes(text, {}, control, false);

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <string>
 #include <string_view>
 
 namespace synod::utf8 {
@@ -34,18 +33,6 @@ constexpr Character first_of(std::string_view text) {
     code = code << 6 | (next & 0x3f);
   }
   return is_character(code) && bytes_of(code) == bytes ? Character{code, bytes} : Character();
-}
-
-// How many bytes at the start of `text` are whole and valid characters.
-[[nodiscard]] std::size_t valid_bytes(std::string_view text);
-
-// Requires: is_character(code).
-inline void append(std::string& text, char32_t code) {
-  const std::size_t bytes = bytes_of(code);
-  const unsigned lead = bytes == 1 ? 0 : 0xff00u >> bytes;
-  text += static_cast<char>(lead | code >> 6 * (bytes - 1));
-  for (std::size_t left = bytes - 1; left-- > 0;)
-    text += static_cast<char>(0x80 | (code >> 6 * left & 0x3f));
 }
 
 }  // namespace synod::utf8

@@ -46,6 +46,7 @@ namespace {
 using post::Parcel;
 using synod::from_json;
 using synod::to_json;
+using testing::EndsWith;
 using testing::HasSubstr;
 using testing::StartsWith;
 
@@ -236,6 +237,12 @@ TEST(Json, RefusesWhatIsNotJson) {
   using namespace std::string_literals;
   for (const std::string& text : {""s,
                                   "1 2"s,
+                                  "1,2"s,
+                                  "1]"s,
+                                  "1],[2"s,
+                                  "{}{}"s,
+                                  "1\f"s,
+                                  "01e999"s,
                                   "1\0"s,
                                   "\"\xff\""s,
                                   R"("\ud800")"s,
@@ -263,6 +270,18 @@ TEST(Json, RefusesWhatIsNotJson) {
                                   R"({"a":1,})"s})
     EXPECT_THAT(mistake_in<std::string>(text), HasSubstr("not JSON")) << text;
   EXPECT_EQ(mistake_in<Parcel>(std::string(1'000'000, '[')), "the JSON has more than 128 levels");
+}
+
+TEST(Json, TellsWhereOrWhyATextIsNotJson) {
+  EXPECT_THAT(mistake_in<Parcel>(R"({"a":tru,"b":1})"), EndsWith("near byte 6"));
+  EXPECT_THAT(mistake_in<Parcel>(R"({"a":"\x","b":1})"), EndsWith("near byte 7"));
+  EXPECT_THAT(mistake_in<Parcel>("\"\xff\""), HasSubstr("UTF-8"));
+}
+
+TEST(Json, Takes128Levels) {
+  const auto nested = [](std::size_t n) { return std::string(n, '[') + std::string(n, ']'); };
+  EXPECT_EQ(mistake_in<Parcel>(nested(128)), "this must be an object");
+  EXPECT_THAT(mistake_in<Parcel>(nested(129)), HasSubstr("128 levels"));
 }
 
 TEST(Json, TakesTheFieldsOfABaseAndGivesTheCurrentClassVersion) {
