@@ -5,7 +5,12 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/strip.h>
+
+// The classes of this API are inline, and have more members in a build without optimisation. So
+// they get symbols of their own, or the linker could mix them with those of a program.
+#define ondemand synod_ondemand  // NOLINT(readability-identifier-naming): simdjson chose it.
 #include <simdjson.h>
+#undef ondemand
 
 #include <synod/http/detail/json_text.hpp>
 #include <synod/text.hpp>
@@ -56,8 +61,8 @@ class Reader::Parser {
   }
 
  private:
-  using Value = simdjson::ondemand::value;
-  using Type = simdjson::ondemand::json_type;
+  using Value = simdjson::synod_ondemand::value;
+  using Type = simdjson::synod_ondemand::json_type;
 
   void add_value(Value value, std::size_t depth) {
     const Type type = checked(value.type());
@@ -94,7 +99,7 @@ class Reader::Parser {
   }
 
   // No string grows when it is unescaped, so the size of `padded_` holds all with their padding.
-  void add_string(simdjson::ondemand::raw_json_string escaped) {
+  void add_string(simdjson::synod_ondemand::raw_json_string escaped) {
     const std::size_t first = texts_.size();
     simdjson::error_code error = simdjson::SUCCESS;
     texts_.resize_and_overwrite(padded_.size(), [&](char* all, std::size_t /*size*/) {
@@ -134,8 +139,8 @@ class Reader::Parser {
   std::vector<Token>& tokens_;
   std::string& texts_;
   std::string padded_;
-  simdjson::ondemand::parser parser_;
-  simdjson::ondemand::document document_;
+  simdjson::synod_ondemand::parser parser_;
+  simdjson::synod_ondemand::document document_;
 };
 
 void Reader::parse(std::string_view text) {
