@@ -87,7 +87,7 @@ THIRD_PARTY = [
     (r"sqlite3\.h", "sqlite examples"),
     (r"rocksdb/", "rocksdb examples"),
     (r"openssl/", "tls http examples"),
-    (r"boost/beast/|google/protobuf/|cxxabi\.h", "http"),
+    (r"boost/beast/|google/protobuf/|cxxabi\.h|simdjson\.h", "http"),
     (r"nlohmann/", "http examples"),
     (r"prometheus/|microhttpd", "monitor"),
     (r"isa-l|xxh", "wire journal"),
