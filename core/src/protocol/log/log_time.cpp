@@ -9,6 +9,15 @@
 #include <synod/probe.hpp>
 
 namespace synod::protocol {
+namespace {
+
+// Four steps must cover a time-out and the overlap, or a Countdown would need a whole fifth one.
+Duration length_of_step(Duration timeout, bool may_overlap) {
+  const Duration step = step_max(timeout);
+  return may_overlap && step > kClockTick ? step + step_max(kClockTick) : step;
+}
+
+}  // namespace
 
 // --- This node's reading.
 
@@ -130,7 +139,7 @@ std::optional<TimeStep> Timekeeper::due(const Electorate& electorate, Duration s
     answers_.clear();
   }
   if (shared_.now < due_at(shortest_timeout)) return std::nullopt;
-  const Duration step = step_max(shortest_timeout);
+  const Duration step = length_of_step(shortest_timeout, is_read_);
   // Wait for a full step: without an overlap, each step loses the time that it takes to arrive.
   const Duration reached = measured(electorate);
   if (reached >= step) {
@@ -154,7 +163,7 @@ std::optional<TimeStep> Timekeeper::due(const Electorate& electorate, Duration s
 
 Timestamp Timekeeper::due_at(Duration shortest_timeout) const {
   if (!step_.has_value() || shortest_timeout == Duration::max()) return Timestamp::max();
-  return std::max(since_.after(step_max(shortest_timeout)), rests_until_);
+  return std::max(since_.after(length_of_step(shortest_timeout, is_read_)), rests_until_);
 }
 
 Timestamp Timekeeper::deadline(Duration shortest_timeout) const {

@@ -11,7 +11,8 @@ namespace synod {
 // share, and the steps must add up to the time-out and the overlap.
 void Countdown::pass(const TimeStep& step) {
   if (used > step.after) return;
-  const Duration counted = std::clamp(step.passed, Duration::zero(), step_max(timeout));
+  const Duration most = step_max(timeout) + step_max(step.overlap);
+  const Duration counted = std::clamp(step.passed, Duration::zero(), most);
   silent += counted;
   if (step.overlap == Duration::zero()) return;
   const Duration whole = std::min<Duration>(timeout, std::chrono::days(1)) + step.overlap;

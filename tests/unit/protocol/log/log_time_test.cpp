@@ -209,6 +209,18 @@ TEST_F(TimekeeperTest, AFollowerTellsTheLeaderOnceThatAStepIsDue) {
   EXPECT_FALSE(keeper_.owes_reminder());
 }
 
+TEST_F(TimekeeperTest, FourStepsWithAnOverlapEndACountdown) {
+  keeper_.set_read(true);
+  const Duration step = keeper_.due_at(kTimeout).since(Timestamp());
+  EXPECT_EQ(4 * step, kTimeout + kClockTick);
+  Countdown countdown{.timeout = kTimeout};
+  for (int count = 0; count < 4; ++count) {
+    EXPECT_FALSE(countdown.has_ended());
+    countdown.pass({r(4), step, kClockTick});
+  }
+  EXPECT_TRUE(countdown.has_ended());
+}
+
 TEST(TimeOverlap, AStepWithoutOneHasTheBytesOfFormatTen) {
   const TimeStep plain{r(4), 2s};
   EXPECT_EQ(encode(plain), to_payload(plain));
