@@ -10,6 +10,7 @@
 #include <openssl/sha.h>
 
 #include <synod/detail/bound_handler.hpp>
+#include <synod/detail/state_calls.hpp>
 
 #include "http/openapi.hpp"
 #include "http/stored_keys.hpp"
@@ -70,7 +71,7 @@ void Call::run(ClientService& service, const CallerPtr& caller, Duration within,
     return done(absl::UnimplementedError("synod::http_for() does not name the type of this state"));
   if (std::exchange(codec_, &*found) != &*found) value_.reset();
   if (route().action == Action::kFeed) return follow(service, within, observer, std::move(done));
-  if (route().action == Action::kDescription) return describe(std::move(done));
+  if (route().action == Action::kDescription) return describe(observer, std::move(done));
   // The service lives only during this run, so it gets a large body in the next one.
   if (!value_.has_value() && body_bytes() > kQuickBytesMax)
     return translate(body_bytes(), [this] { read_body(); }, std::move(done));
@@ -140,9 +141,15 @@ void Call::follow(ClientService& service, Duration within, const QueryObserverPt
 }
 
 // The default values of a state's types may be large, so the node's thread does not make them.
-void Call::describe(Done done) {
-  auto respond = [this] {
-    const std::string text = openapi_of(*codec_, route().group != 0) + '\n';
+// Such a request weighs nothing at the port, so those whose callers have gone could pile up.
+void Call::describe(const QueryObserverPtr& observer, Done done) {
+  auto respond = [this, observer] {
+    if (observer != nullptr && !observer->has_client()) return;
+    std::string text;
+    std::string thrown = adapter::caught("the description of a type", [&] {
+      text = openapi_of(*codec_, route().group != 0) + '\n';
+    });
+    if (!thrown.empty()) return report_failure(std::move(thrown));
     report_.response = order_.envelope.with(Code::kOk, kJsonType, text);
   };
   translate(SIZE_MAX, std::move(respond), std::move(done));

@@ -62,7 +62,7 @@ class Call final : public client_detail::Errand, public std::enable_shared_from_
   void ask(ClientService& service, const CallerPtr& caller, Duration within,
            const QueryObserverPtr& observer, Done done);
   void follow(ClientService& service, Duration within, const QueryObserverPtr& observer, Done done);
-  void describe(Done done);
+  void describe(const QueryObserverPtr& observer, Done done);
   // Does `work` for a value of this size, and then ends the run.
   void translate(std::size_t bytes, absl::AnyInvocable<void()> work, Done done);
   // Sets `operation_` and `value_`, or reports a problem.

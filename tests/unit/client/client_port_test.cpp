@@ -1,6 +1,7 @@
 // What clients can make a port hold.
 #include <synod/client_port.hpp>
 
+#include <netinet/tcp.h>
 #include <sys/resource.h>
 
 #include <gtest/gtest.h>
@@ -120,6 +121,27 @@ TEST_F(ClientPortTest, RequestsOfClientsThatLeftStillCount) {
   ASSERT_TRUE(serves(4));
   EXPECT_EQ(sizes_.back(), 10u);
   EXPECT_EQ(refusals_[RefusalReason::kOverloaded], 1u);
+}
+
+// With TCP_USER_TIMEOUT, the kernel would end a steady reader whose window is often closed.
+TEST_F(ClientPortTest, GivesTheKernelNoTimeLimitForASlowReader) {
+  open({});
+  asio::ip::tcp::acceptor acceptor(io_, {asio::ip::address_v4::loopback(), 0});
+  Socket client(io_);
+  client.connect(acceptor.local_endpoint());
+  Socket accepted = acceptor.accept();
+  const int descriptor = accepted.native_handle();
+  port_->serve(std::move(accepted));
+  client_detail::Request request;
+  request.within = std::chrono::hours(1);
+  request.what = client_detail::AskRequest();
+  asio::write(client, asio::buffer(client_detail::kGreeting));
+  asio::write(client, asio::buffer(client_detail::frame_of(request)));
+  ASSERT_TRUE(serves(1));
+  int milliseconds = -1;
+  socklen_t size = sizeof(milliseconds);
+  ASSERT_EQ(getsockopt(descriptor, IPPROTO_TCP, TCP_USER_TIMEOUT, &milliseconds, &size), 0);
+  EXPECT_EQ(milliseconds, 0);
 }
 
 TEST_F(ClientPortTest, LeavesHalfOfTheDescriptorsToTheNode) {

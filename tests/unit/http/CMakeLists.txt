@@ -2,7 +2,7 @@ if(NOT TARGET synod::http)
   return()
 endif()
 
-synod_add_test(http_unit_test LABEL unit PREFIX Http. SOURCES codec_test.cpp json_test.cpp request_test.cpp
+synod_add_test(http_unit_test LABEL unit PREFIX Http. SOURCES call_test.cpp codec_test.cpp json_test.cpp request_test.cpp
                DEPENDS synod::http Boost::headers)
 synod_add_executable(json_samples SOURCES json_samples.cpp DEPENDS synod::http)
 synod_add_integration_tests(json_schema_test CASES Schemas ENVIRONMENT SYNOD_JSON_SAMPLES=$<TARGET_FILE:json_samples>)
