@@ -31,6 +31,7 @@ synod_add_test(synod_unit_runner LABEL unit
     scripted_replica.cpp
     small_world.cpp
     storage/scrubber_test.cpp
+    storage/snapshot_gate_test.cpp
     storage/snapshot_reads_test.cpp
     storage/snapshot_slices_test.cpp
     storage/storage_work_test.cpp

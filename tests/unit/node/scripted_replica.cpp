@@ -87,6 +87,8 @@ void Replica::set_listeners(bool exist, bool want_votes) {
 Incarnation Replica::incarnation() const { return testing::script().options.incarnation; }
 Timestamp Replica::deadline() const { return testing::script().deadline; }
 ReplicaView Replica::view() const { return testing::script().view; }
+RoundNum Replica::applied() const { return testing::script().view.applied; }
+std::vector<PeerStatus> Replica::peers(Timestamp) const { return {}; }
 const std::string& Replica::violation() const { return testing::script().violation; }
 EntryFate Replica::fate_of(const EntryId& id) const {
   const auto found = testing::script().fates.find(id);

@@ -44,10 +44,11 @@ SnapshotRota::SnapshotRota(const RunnerShared& shared, StorageDriver& driver, Ru
 
 // --- The gate.
 
+// In the node's turn the gate stays open, because a database may first have to end its batch.
 void SnapshotRota::set_gate() {
   const bool closes = stage_ != Stage::kGoes && expected_pause() >= kLongSnapshotPause;
   if (closes == std::exchange(is_closed_, closes)) return;
-  if (!closes) stage_ = Stage::kIdle;
+  if (!closes && stage_ != Stage::kGoes) stage_ = Stage::kIdle;
   shared_.step(protocol::SnapshotGate{closes});
 }
 
@@ -56,7 +57,9 @@ void SnapshotRota::on(protocol::SnapshotAtGate snapshot) {
   if (snapshot != protocol::SnapshotAtGate::kPassed) return;
   stage_ = Stage::kIdle;
   const Duration pause = std::max(runtime_.now(), shared_.now).since(shared_.now);
-  pause_.measured(pause, storage_.sizes().written);
+  // The request may have failed, or have found its snapshot saved already.
+  if (shared_.replica->view().snapshots.work == SnapshotWork::kSaving)
+    pause_.measured(pause, storage_.sizes().written);
   if (pause < kLongSnapshotPause) return;
   storage_.excuse(pause);
   shared_.step(protocol::SnapshotPaused{pause});

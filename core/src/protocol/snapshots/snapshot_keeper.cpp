@@ -129,6 +129,7 @@ void SnapshotKeeper::take_unless_gated() {
 
 void SnapshotKeeper::take() {
   is_wanted_ = false;
+  at_gate_ = SnapshotAtGate::kPassed;
   const bool needs_state = std::exchange(needs_state_, false);
   if (!learner_.keeps_state() || !electorates_.genesis().has_value()) {
     return shared_.outbox.event(SnapshotTaken{});
@@ -144,7 +145,6 @@ void SnapshotKeeper::take() {
     checkpoint_wanted_ = round;
     return shared_.outbox.event(SnapshotTaken{*saver_.saved()});
   }
-  at_gate_ = SnapshotAtGate::kPassed;
   const SnapshotHead head = head_of_state();
   if (shared_.is_on_disk && !needs_state) {
     take_stub(head);
