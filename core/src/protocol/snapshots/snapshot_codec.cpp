@@ -30,8 +30,9 @@ void add_section(Bytes& out, std::span<const std::byte> section) {
   ByteWriter(out).raw(section);
 }
 
-Bytes encode_head(const SnapshotHead& head) {
-  Bytes section;
+namespace {
+
+void append_snapshot_head(const SnapshotHead& head, Bytes& section) {
   ByteWriter writer(section);
   encode(head, writer);
   if (head.version != kUnnamedVersion) encode(head.version, writer);
@@ -44,12 +45,23 @@ Bytes encode_head(const SnapshotHead& head) {
     writer.u64(row.key);
     writer.bytes(row.value.bytes());
   }
+}
+
+}  // namespace
+
+Bytes encode_head(const SnapshotHead& head) {
+  Bytes section;
+  append_snapshot_head(head, section);
   return section;
 }
 
+// The keys may be large, so the head is encoded in its place.
 Bytes begin_snapshot(const SnapshotHead& head) {
   Bytes bytes = {std::byte{head.version.format}};
-  add_section(bytes, encode_head(head));
+  (void)add_section(bytes, [&head](Bytes& out) {
+    append_snapshot_head(head, out);
+    return true;
+  });
   return bytes;
 }
 
