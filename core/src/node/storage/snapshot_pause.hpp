@@ -29,11 +29,19 @@ class SnapshotPause {
   SnapshotPause(bool may_be_slow, std::uint64_t every_bytes)
       : may_be_slow_(may_be_slow), every_bytes_(every_bytes) {}
 
-  void measured(Duration pause, std::uint64_t written) { last_ = Measured{pause, written}; }
+  void measured(Duration pause, std::uint64_t written) { last_ = Measured{pause, written, keys_}; }
+  // The head of every snapshot has the keys of appends, also for a state in pieces or on disk.
+  void set_keys(std::uint64_t keys) { keys_ = keys; }
   // The node has another node's state now.
   void forget() { last_.reset(); }
 
   [[nodiscard]] Duration expected(const Sizes& sizes) const {
+    const std::uint64_t measured_keys = last_.has_value() ? std::min(last_->keys, keys_) : 0;
+    return without_new_keys(sizes) + time_for(keys_ - measured_keys, kKeysRate);
+  }
+
+ private:
+  [[nodiscard]] Duration without_new_keys(const Sizes& sizes) const {
     // A busy machine can stretch any turn, so a small snapshot does not count as a slow one.
     const Duration known = last_.has_value()
                                ? std::min(last_->pause, time_for(sizes.snapshot, kSlowestRate))
@@ -47,22 +55,25 @@ class SnapshotPause {
     return known + (growth < growth_max ? std::chrono::round<Duration>(growth) : growth_max);
   }
 
- private:
   // In bytes of a snapshot for each microsecond.
   static constexpr std::uint64_t kUsualRate = 100;
   static constexpr std::uint64_t kSlowestRate = 4;
+  // In keys for each microsecond. They are only copied.
+  static constexpr std::uint64_t kKeysRate = 8;
 
   struct Measured {
     Duration pause;
     std::uint64_t written = 0;
+    std::uint64_t keys = 0;
   };
 
-  [[nodiscard]] static Duration time_for(std::uint64_t bytes, std::uint64_t rate) {
-    return std::chrono::microseconds(bytes / rate);
+  [[nodiscard]] static Duration time_for(std::uint64_t amount, std::uint64_t rate) {
+    return std::chrono::microseconds(amount / rate);
   }
 
   bool may_be_slow_;
   std::uint64_t every_bytes_;
+  std::uint64_t keys_ = 0;
   std::optional<Measured> last_;
 };
 

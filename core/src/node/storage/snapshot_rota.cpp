@@ -46,6 +46,11 @@ SnapshotRota::SnapshotRota(const RunnerShared& shared, StorageDriver& driver, Ru
 
 // In the node's turn the gate stays open, because a database may first have to end its batch.
 void SnapshotRota::set_gate() {
+  // A view is too slow for each output, and a round adds at most one key.
+  if (const RoundNum applied = shared_.replica->applied(); applied >= count_keys_at_) {
+    count_keys_at_ = RoundNum(applied.value() + 1024);
+    pause_.set_keys(shared_.replica->view().keys);
+  }
   const bool closes = stage_ != Stage::kGoes && expected_pause() >= kLongSnapshotPause;
   if (closes == std::exchange(is_closed_, closes)) return;
   if (!closes && stage_ != Stage::kGoes) stage_ = Stage::kIdle;

@@ -73,6 +73,7 @@ class SnapshotRota {
   Lifetime lifetime_;
 
   SnapshotPause pause_;
+  RoundNum count_keys_at_;
   bool is_closed_ = false;  // The gate, as the replica knows it.
   Stage stage_ = Stage::kIdle;
   Timestamp since_;  // The snapshot has waited since then.

@@ -71,5 +71,17 @@ TEST_F(SnapshotGateTest, ARequestThatSavesNothingEndsTheTurnAndIsNoMeasurement) 
   EXPECT_TRUE(is_closed());
 }
 
+TEST_F(SnapshotGateTest, ManyKeysCloseTheGateOfAnyStateUnlessTheyHaveProvedQuick) {
+  ASSERT_FALSE(is_closed());
+  script().view.applied = RoundNum(1'000'000);
+  script().view.keys = 1'000'000;
+  EXPECT_TRUE(is_closed());
+  pass(SnapshotWork::kSaving, std::chrono::milliseconds(10));
+  EXPECT_FALSE(is_closed());
+  script().view.applied = RoundNum(2'000'000);
+  script().view.keys = 2'000'000;
+  EXPECT_TRUE(is_closed());
+}
+
 }  // namespace
 }  // namespace synod::testing
