@@ -50,7 +50,7 @@ class NotifyCheck final : public TopicListener {
     if (waiters_.size() >= kWaitersMax)
       waiters_.erase(std::next(waiters_.begin(), static_cast<int>(prng_.below(kWaitersMax))));
     std::optional<Waiter> next = draw();
-    if (!next.has_value() || version_needed_by_query<S>(next->query) > held.version()) return {};
+    if (!next.has_value() || is_too_early(next->query, held.version())) return {};
     if (std::optional<QueryTopic> topic; ask(state, *next, topic, view...) && topic.has_value()) {
       next->topic = *topic;
       waiters_.push_back(*std::move(next));
@@ -73,6 +73,14 @@ class NotifyCheck final : public TopicListener {
     if constexpr (std::default_initializable<typename S::Query>)
       return Waiter{typename S::Query(), draw_caller(prng_)};
     return std::nullopt;
+  }
+
+  // A node refuses such a query, so the state need not notify its topic yet.
+  [[nodiscard]] static bool is_too_early(const S::Query& query, StateVersion version) {
+    if constexpr (Serializable<typename S::Query>) {
+      if (Bytes bytes; write_value(query, bytes) > version) return true;
+    }
+    return version_needed_by_query<S>(query) > version;
   }
 
   // False if the state throws. A node ends the query then.
