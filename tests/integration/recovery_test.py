@@ -85,7 +85,8 @@ class LongWrites(NewCluster):
         self.stop(*self.cluster.nodes)
         self.begin("restore")
         self.assertRegex(self.one.ask("add 100 within=1s"),
-                         f"^failed .*Start node 2, node 3 .* cluster id {self.identity}.*synod members remove")
+                         f"^failed .*Start node 2, node 3 .* cluster id {self.identity}"
+                         ".*are fixed, run `synod members remove")
 
     def test_they_wait_until_the_members_have_joined(self):
         self.join(self.two, self.three)

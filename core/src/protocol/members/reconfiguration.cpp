@@ -21,8 +21,8 @@ std::string Reconfiguration::why_writes_wait() const {
   if (silent.empty()) return wait + ", which they are doing";
   return wait + ". Start " + silent + " with an empty directory and cluster id " +
          to_string(cluster_id_) +
-         ". If a machine is gone, start its node on another one, or, if the state has a "
-         "Membership, run `synod members remove`";
+         ". If a machine is gone, start its node on another one, or, unless the members are "
+         "fixed, run `synod members remove`";
 }
 
 // Why the members that the state wants do not take part yet, for a person.
