@@ -84,6 +84,7 @@ nav:
       - how-to/groups-backups.md
   - Reference:
       - reference/README.md
+      - reference/settings.md
       - C++ API: /api/index.html
       - reference/headers.md
       - reference/options.md
