@@ -351,7 +351,9 @@ concept MentionsWakeAt = requires(S& state) {
   { state.wake_at() } -> std::convertible_to<std::optional<LogTime>>;
 };
 template <class S>
-concept MentionsOnTime = HasOnTime<S> || HasOnTimeWithLocal<S> || requires { &S::on_time; };
+concept MentionsOnTime = HasOnTime<S> || HasOnTimeWithLocal<S> || requires {
+  requires std::is_member_function_pointer_v<decltype(&S::on_time)>;
+};
 template <class S>
 concept MentionsComponents = requires { &S::components; };
 template <class S>

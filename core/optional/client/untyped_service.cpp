@@ -49,8 +49,9 @@ void UntypedService::follow(RoundNum after, FollowOptions options, const QueryOb
     if (observer == nullptr) return done(to_payload(*page));
     if (!observer->on_enter()) return done(append_request::invalid("nobody can take the page"));
     Payload bytes = to_payload(*page);
-    observer->on_answered(bytes.size());
+    const bool is_taken = observer->on_answered(bytes.size());
     observer->on_return();
+    if (!is_taken) return done(append_request::invalid("nobody can take the page"));
     done(std::move(bytes));
   };
   follow_at(*link_to(core_), after, std::move(options), std::move(on_page));

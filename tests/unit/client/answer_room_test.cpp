@@ -18,23 +18,23 @@ class AnswerRoomTest : public ::testing::Test {
     account->change(0, unsent);
     return account;
   }
-  // Each answer fills a share. It reaches the port later, as that of a group does.
-  void ask(const AccountPtr& account, Duration within = std::chrono::minutes(1)) {
-    auto pass = [this](const Request& /*request*/, ClientRouter::Reply reply,
-                       const QueryObserverPtr& observer) {
+  // The answer reaches the port later, as that of a group does.
+  void ask(const AccountPtr& account, Duration within = std::chrono::minutes(1),
+           std::size_t bytes = kShare) {
+    auto pass = [this, bytes](const Request& /*request*/, ClientRouter::Reply reply,
+                              const QueryObserverPtr& observer) {
       absl::StatusOr<Payload> result = absl::CancelledError();
       if (observer->on_enter()) {
         ++computed_;
-        observer->on_answered(kShare);
+        if (observer->on_answered(bytes)) result = Payload();
         observer->on_return();
-        result = Payload();
       }
       asio::post(strand_, [reply = std::move(reply), result]() mutable { reply(result, nullptr); });
     };
-    auto reply = [this, account](const absl::StatusOr<Payload>& result,
-                                 const auto* /*postscript*/) {
+    auto reply = [this, account, bytes](const absl::StatusOr<Payload>& result,
+                                        const auto* /*postscript*/) {
       results_.push_back(result.status());
-      if (result.ok()) account->change(0, kShare);
+      if (result.ok()) account->change(0, bytes);
     };
     Request request;
     request.within = within;
@@ -88,6 +88,24 @@ TEST_F(AnswerRoomTest, ClosesNoMoreStalledConnectionsThanItMust) {
   ASSERT_TRUE(has_results(1));
   EXPECT_TRUE(results_[0].ok());
   EXPECT_EQ(stalled_.size(), 3u);
+}
+
+TEST_F(AnswerRoomTest, SmallAnswersPassWhileSlowReadersFillTheRoom) {
+  std::vector<AccountPtr> slow;
+  for (int count = 0; count < 4; ++count) slow.push_back(connect(kShare));
+  const AccountPtr heavy = connect();
+  ask(heavy);
+  ask(heavy);
+  ask(connect(), std::chrono::minutes(1), 10);
+  ASSERT_TRUE(has_results(1));
+  EXPECT_TRUE(results_[0].ok());
+  EXPECT_EQ(computed_, 2u);  // The small answer, and one large one in vain.
+
+  slow[0]->change(kShare, 0);
+  slow[1]->change(kShare, 0);
+  ASSERT_TRUE(has_results(2));
+  EXPECT_TRUE(results_[1].ok());
+  EXPECT_EQ(computed_, 3u);
 }
 
 TEST_F(AnswerRoomTest, ComputesNothingForAClientThatHasLeft) {

@@ -37,8 +37,8 @@ class QueryObserver {
   virtual ~QueryObserver() = default;
   // Returns false if nobody can take the answer. Then neither answer() nor on_return() is called.
   [[nodiscard]] virtual bool on_enter() = 0;
-  // The answer has this size. on_return() follows.
-  virtual void on_answered(std::size_t /*bytes*/) {}
+  // The answer has this size. Returns false if nobody can take it after all. on_return() follows.
+  [[nodiscard]] virtual bool on_answered(std::size_t /*bytes*/) { return true; }
   // The answer is serialised, or an exception has ended the attempt.
   virtual void on_return() = 0;
   // The node asks once a second while the query waits, and frees it if the client has gone.

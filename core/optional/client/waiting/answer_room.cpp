@@ -12,11 +12,20 @@ void AnswerRoom::Account::change(std::size_t before, std::size_t after) {
   if (before == after) return;
   const auto more = static_cast<std::int64_t>(after - before);
   const std::int64_t earlier = bytes_.fetch_add(more);
-  *counted_ += std::min(earlier + more, share_) - std::min(earlier, share_);
+  level_->counted += std::min(earlier + more, share_) - std::min(earlier, share_);
 }
 
 bool AnswerRoom::Account::has_room() const {
-  return bytes_ < share_ && *counted_ / kShares < share_;
+  return bytes_ < share_ && level_->counted / kShares < share_;
+}
+
+bool AnswerRoom::Account::is_small(std::size_t bytes) const {
+  constexpr std::int64_t kSmallOfShare = 64;
+  return std::cmp_less_equal(bytes, share_ / kSmallOfShare);
+}
+
+bool AnswerRoom::Account::may_try() const {
+  return has_room() || (level_->stays_full && !has_tried_in_vain && is_small(bytes_));
 }
 
 // One request, from its arrival until its reply. Its node calls the observer's functions.
@@ -32,17 +41,27 @@ class AnswerRoom::Reading final : public QueryObserver {
 
   bool on_enter() override {
     if (!account->is_open) return false;
-    lacks_room = !account->has_room();
+    has_room_ = account->has_room();
+    if (has_room_) account->has_tried_in_vain = false;
+    lacks_room = !has_room_ && !account->may_try();
     return !lacks_room && (announcer_ == nullptr || announcer_->on_enter());
   }
-  void on_answered(std::size_t bytes) override { account->change(held_.exchange(bytes), bytes); }
+  bool on_answered(std::size_t bytes) override {
+    if (has_room_ || account->is_small(bytes)) {
+      hold(bytes);
+      return true;
+    }
+    lacks_room = account->has_tried_in_vain = true;
+    return false;
+  }
+  void hold(std::size_t bytes) { account->change(held_.exchange(bytes), bytes); }
   void on_return() override {
     if (announcer_ != nullptr) announcer_->on_return();
   }
   [[nodiscard]] bool has_client() override { return account->is_open; }
   [[nodiscard]] QueryWait waiting() const override { return QueryWait::kNever; }
   // A read of a database may time out, and compute its answer later.
-  ~Reading() override { account->change(held_, 0); }
+  ~Reading() override { hold(0); }
   Reading(const Reading&) = delete;
   Reading& operator=(const Reading&) = delete;
 
@@ -55,6 +74,7 @@ class AnswerRoom::Reading final : public QueryObserver {
 
  private:
   const QueryObserverPtr announcer_;
+  bool has_room_ = false;              // When the node began to answer.
   std::atomic<std::size_t> held_ = 0;  // By the answer, on its way to the port.
 };
 
@@ -75,7 +95,7 @@ void AnswerRoom::attempt(const ReadingPtr& reading) {
     const std::shared_ptr<AnswerRoom> self = weak.lock();
     if (!reading->lacks_room.exchange(false) || self == nullptr || self->is_closed_) {
       reading->reply(std::move(result), postscript);
-      return reading->on_answered(0);  // The connection counts it now.
+      return reading->hold(0);  // The connection counts it now.
     }
     if (!reading->deadline.has_value())
       reading->deadline = Timer::clock_type::now() + reading->request.within;
@@ -98,11 +118,11 @@ void AnswerRoom::go_on() {
 
 void AnswerRoom::call_up(std::size_t count) {
   std::vector<ReadingPtr> called;
-  for (std::size_t passed = 0; called.size() < count && passed < lines_.size() && !is_full();) {
+  for (std::size_t passed = 0; called.size() < count && passed < lines_.size();) {
     auto line = lines_.upper_bound(last_called_);
     if (line == lines_.end()) line = lines_.begin();
     last_called_ = line->first;
-    passed = last_called_->has_room() ? 0 : passed + 1;
+    passed = last_called_->may_try() ? 0 : passed + 1;
     if (passed > 0) continue;
     called.push_back(std::move(line->second.front()));
     line->second.pop_front();
@@ -128,6 +148,7 @@ void AnswerRoom::watch() {
 void AnswerRoom::sweep() {
   timer_.reset();
   while (is_full() && port_.close_stalled()) continue;
+  level_->stays_full = is_full();
   std::vector<ReadingPtr> over;
   const Timer::time_point now = Timer::clock_type::now();
   for (auto& [account, line] : lines_) {
@@ -142,7 +163,7 @@ void AnswerRoom::sweep() {
     reading->reply(reading->account->is_open ? port_.refusal() : absl::CancelledError(), nullptr);
   }
   call_up(SIZE_MAX);
-  if (is_full() || !lines_.empty()) watch();
+  if (level_->stays_full || is_full() || !lines_.empty()) watch();
 }
 
 void AnswerRoom::close() {

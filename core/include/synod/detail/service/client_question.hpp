@@ -40,7 +40,8 @@ struct ClientQuestion {
     };
     const std::string refusal = with_answer(state, *caller, query, encode, view...);
     if (!refusal.empty()) return Result(append_request::invalid(refusal));
-    if (observer != nullptr) observer->on_answered(bytes.size());
+    if (observer != nullptr && !observer->on_answered(bytes.size()))
+      return Result(append_request::invalid("nobody can take the answer"));
     const Payload payload = Payload::of(std::move(bytes));
     return Result(with_round ? to_payload(WithRound<Payload>{round(view...), payload}) : payload);
   }
