@@ -7,7 +7,7 @@ import pathlib
 import re
 import sys
 
-WORDS_MAX = {"users": 50_000, "internals": 35_000}
+WORDS_MAX = {"users": 44_000, "internals": 35_000}
 INTERNALS = re.compile(r"docs/(architecture|protocol|hazards|design|formats|testing|models)\b")
 GENERATED = ("docs/reference/options.md", "docs/reference/headers.md")
 OUTSIDE = {"users": ["README.md"], "internals": ["CONTRIBUTING.md", "bench/README.md", "tests/released/README.md"]}

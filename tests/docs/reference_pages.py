@@ -15,8 +15,9 @@ enough for a server with the recommended decorations, `synod::client` for a clie
 the simulator. `synod::shared` is the same as one shared library, with all other parts but the databases. The
 headers in `testing/` also need `GTest::gtest`. Headers in folders called `detail` are not part of the API."""
 OPTIONS_INTRODUCTION = """\
-This page lists every field of every struct of options, with its type and its default. A server can take them from
-[flags and a file](../how-to/deploy.md). `Duration` is `std::chrono::microseconds`, to which values such as
+This page lists every field of every struct of options, with its type and its default. Most users need only the
+[common settings](settings.md). A server can take them from [flags and a file](../how-to/deploy.md).
+`Duration` is `std::chrono::microseconds`, to which values such as
 `500ms` or `10s` convert. `S` is the type of your state."""
 # The largest unit in which a value is whole is the one that the page uses.
 TIMES = {"min": 60_000, "s": 1000, "ms": 1}

@@ -86,6 +86,10 @@ if(TARGET synod::delegation)
     DEPENDS synod::simulation synod::state synod::recommended)
 endif()
 
+synod_add_test(keyed_appends_test LABEL simulation
+  SOURCES keyed_appends_test.cpp ../unit/node/small_world.cpp
+  DEPENDS synod::journal synod::node synod::simulated_disk synod::wire)
+
 synod_add_test(output_watch_test LABEL simulation
   SOURCES output_watch_test.cpp
   DEPENDS synod_simulate_tool)

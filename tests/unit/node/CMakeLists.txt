@@ -47,5 +47,5 @@ if(TARGET synod::delegation)
 endif()
 
 synod_add_test(old_cluster_test LABEL unit
-  SOURCES envelope_test.cpp keyed_appends_test.cpp old_cluster_test.cpp small_world.cpp
+  SOURCES envelope_test.cpp old_cluster_test.cpp small_world.cpp
   DEPENDS synod::journal synod::node synod::simulated_disk synod::wire)
