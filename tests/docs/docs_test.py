@@ -98,12 +98,12 @@ class DocsTest(unittest.TestCase):
 
     def test_a_long_manual_and_a_page_outside_the_navigation_are_seen(self):
         files = {name: "" for names in contents.OUTSIDE.values() for name in names}
-        files |= {"docs/a.md": "a " * 50_000, "docs/design/b.md": "b " * 35_000, "docs/reference/options.md": "c",
+        files |= {"docs/a.md": "a " * 44_000, "docs/design/b.md": "b " * 35_000, "docs/reference/options.md": "c",
                   contents.NAVIGATION: "- A: a.md\n  - design/b.md\n- reference/options.md\n- top/README.md\n"}
         self.assertEqual(list(contents.complaints(self.tree(files))), [])
         files |= {"docs/c.md": "c", "CONTRIBUTING.md": "d", contents.NAVIGATION: files[contents.NAVIGATION] + "- d.md\n"}
         self.assertEqual(list(contents.complaints(self.tree(files))), [
-            "users: 50,001 words; at most 50,000", "internals: 35,001 words; at most 35,000",
+            "users: 44,001 words; at most 44,000", "internals: 35,001 words; at most 35,000",
             "docs/site/mkdocs.yml omits docs/c.md", "docs/site/mkdocs.yml names docs/d.md, which does not exist"])
 
     def test_an_example_outside_the_navigation_is_seen(self):
