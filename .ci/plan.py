@@ -144,7 +144,7 @@ PIECES = {
                            "bench tests/programs examples/store/tests/programs examples/common/*.sh"),
     "judge": Group("judge judge-http kills",
                    "tests/judge docs/guarantees.md core/src/protocol/doubt core/src/journal"
-                   " core/optional/sqlite core/optional/groups/recovery core/optional/http/key*"),
+                   " core/optional/sqlite core/optional/groups/recovery core/src/protocol/log/key*"),
     "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/optional/requests core/src/host/tcp"
                             " core/optional/sqlite/entry core/optional/sqlite/functions core/optional/sqlite/guard.cpp"
                             f" {headers('message version')} tests/released/mixed_*.py"),

@@ -16,7 +16,7 @@ namespace {
 
 class FeedOfNodesTest : public ::testing::Test {
  protected:
-  static constexpr FollowOptions kNoWait{.wait = Duration::zero()};
+  static inline const FollowOptions kNoWait{.wait = Duration::zero()};
 
   FeedOfNodesTest() {
     for (const Member& member : members_) {

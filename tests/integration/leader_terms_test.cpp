@@ -46,7 +46,8 @@ class LeaderTermsTest : public ::testing::Test {
       Strand(io_.get_executor()), Duration::zero(),
       LeaderWorks::Outlets{[this](AppendRequest no_op) { no_ops_.push_back(std::move(no_op)); },
                            [] { return ClusterId(); },
-                           [](const std::string& text) { ADD_FAILURE() << text; }});
+                           [](const std::string& text) { ADD_FAILURE() << text; },
+                           [] { return NodeId(); }});
 };
 
 // Another node may have led with the number 2, unnoticed, and used the token 12.

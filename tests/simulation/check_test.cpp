@@ -334,7 +334,7 @@ struct Lossy {
   template <class Archive>
   void load(Archive& archive) {
     archive(value);
-    value &= ~1;
+    value &= ~0xff;
   }
   std::int64_t value = 0;
 };

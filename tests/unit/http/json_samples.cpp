@@ -4,7 +4,7 @@
 #include <cereal/types/base_class.hpp>
 #include <cereal/types/memory.hpp>
 
-#include "unit/http/parcel.hpp"
+#include "parcel.hpp"
 
 namespace samples {
 

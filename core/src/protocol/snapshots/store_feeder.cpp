@@ -1,5 +1,6 @@
 #include "protocol/snapshots/store_feeder.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -46,8 +47,12 @@ void StoreFeeder::commit() {
                           learner_.voided(),
                           learner_.attempts()};
   std::vector<HeadRow> rows = {head_row(round, encode_head(head))};
-  if (!committed_.has_value()) rows.push_back(name_row(shared_.options.cluster));
   changes_.take(learner_.origins(), learner_.version().format, rows);
+  if (!committed_.has_value()) {
+    rows.push_back(name_row(shared_.options.cluster));
+    // A restored database may have the rows of its source. The others are all written anew.
+    if (!std::ranges::contains(rows, kSilenceRow, &HeadRow::key)) rows.push_back({kSilenceRow, {}});
+  }
   committed_ = round;
   state_.state_store()->commit(round, std::move(rows));
 }

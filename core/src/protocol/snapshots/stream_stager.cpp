@@ -81,6 +81,7 @@ void StreamStager::begin_switch() {
   state_.set_version(head.version.state);
   state_.set_snapshot_round(job_->round);
   std::vector<HeadRow> rows = rows_of(std::move(head), shared_.options.cluster);
+  rows.push_back({kSilenceRow, {}});  // The staged database may have that of its source.
   store().begin_switch(rows.front());
   if (!state_.load(job_->fields->bytes())) return;
   store().commit(job_->round, std::move(rows));
