@@ -3,7 +3,8 @@
 # For each section of headers.md, its headers without ".hpp". A word with a colon names the target of those after it.
 HEADERS = {
     "Write a state":
-        "state: state large_map added_fields reflection value_format state_arguments log_time query_topic node: database"
+        "state: state large_map added_fields reflection value_format state_arguments log_time query_topic"
+        " node: database"
         " sqlite: sqlite sql sql_state rocksdb: rocksdb"
         " base: head_row state: guarded_archive protocol_values: caller cluster version base: types hash",
     "Run a node":

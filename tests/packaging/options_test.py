@@ -63,7 +63,8 @@ class Options(unittest.TestCase):
 
     def test_the_recommended_decorations_can_be_named_and_the_choice_is_printed(self):
         self.assertEqual(self.configure("SYNOD_DECORATIONS=recommended,autofill SYNOD_WINDOW=OFF SYNOD_TLS=OFF")[0], [])
-        self.assertRegex(self.printed, r"decorations: autofill, catch_up, .* \(left out: master_leases, snapshots, window\)")
+        self.assertRegex(self.printed,
+                         r"decorations: autofill, catch_up, .* \(left out: master_leases, snapshots, window\)")
         self.assertRegex(self.printed, r"optional parts: .*groups.* \(left out: .*tls")
 
     def test_the_optimisation_that_a_user_chooses_stays(self):

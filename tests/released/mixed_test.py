@@ -210,7 +210,7 @@ class MixedCluster(Case):
             node.sendall(requests.read(8))
             while head := requests.read(8):
                 request = Fields(requests.read(struct.unpack("<II", head)[0]))
-                _number, name, _cluster, _within = request.var(), request.sized(), request.var(), request.var()
+                _, name, _, _ = request.var(), request.sized(), request.var(), request.var()
                 if request.read(1) == b"\1":
                     session, number = b"".join(var(request.var()) for _ in range(3)), request.var()
                     self.assertIsInstance(clone.append(session, number, addition(2), is_first=False), bytes)

@@ -6,7 +6,9 @@
 
 #include <chrono>
 #include <compare>
+#include <concepts>
 #include <cstdint>
+#include <ratio>
 
 #include <synod/types.hpp>
 
@@ -24,6 +26,16 @@ struct LogTime {
     if (!__builtin_add_overflow(time.since_start.count(), more.count(), &sum))
       return {Duration(sum)};
     return {more > Duration::zero() ? Duration::max() : Duration::min()};
+  }
+  // Likewise for a coarser unit, whose conversion to a Duration could overflow.
+  template <std::integral Count, class Unit>
+    requires std::convertible_to<std::chrono::duration<Count, Unit>, Duration>
+  friend constexpr LogTime operator+(LogTime time, std::chrono::duration<Count, Unit> more) {
+    Duration::rep count = 0;
+    if (!__builtin_mul_overflow(more.count(), std::ratio_divide<Unit, Duration::period>::num,
+                                &count))
+      return time + Duration(count);
+    return {more.count() > 0 ? Duration::max() : Duration::min()};
   }
   // It may exceed the true duration between two entries by kTimeResolution.
   friend constexpr Duration operator-(LogTime later, LogTime earlier) {

@@ -19,10 +19,11 @@ namespace synod {
 
 // The leader makes this learner a voter once it has caught up, and removes `replaces` with it.
 struct Promotion {
-  NodeId node;
+  NodeId node;      // The learner.
   NodeId replaces;  // 0: none.
 
   friend bool operator==(const Promotion&, const Promotion&) = default;
+  // For the encoding.
   static auto fields(auto& m) { return std::tie(m.node, m.replaces); }
   SYNOD_PRINTED(node, replaces);
 };
@@ -30,21 +31,23 @@ struct Promotion {
 // A promotion that is in the roster, and has not taken effect. If `node` is removed meanwhile,
 // `replaced` stays.
 struct Swap {
-  NodeId node;
-  Member replaced;
+  NodeId node;      // The new voter.
+  Member replaced;  // As it was before the promotion.
 
   friend bool operator==(const Swap&, const Swap&) = default;
+  // For the encoding.
   static auto fields(auto& m) { return std::tie(m.node, m.replaced); }
   SYNOD_PRINTED(node, replaced);
 };
 
 // The members that the state wants. NodeStatus::cluster has those that take part.
 struct Roster {
-  Cluster cluster;
-  std::vector<Promotion> promotions = {};
-  std::vector<Swap> swaps = {};
+  Cluster cluster;                         // With the learners.
+  std::vector<Promotion> promotions = {};  // Those that wait for their learner.
+  std::vector<Swap> swaps = {};            // Those that wait to take effect.
 
   friend bool operator==(const Roster&, const Roster&) = default;
+  // For the encoding.
   static auto fields(auto& m) { return std::tie(m.cluster, m.promotions, m.swaps); }
   SYNOD_PRINTED(cluster, promotions, swaps);
 };
@@ -52,8 +55,8 @@ struct Roster {
 // The component. Until its first change, the state's cluster() or the founders are the members.
 class Membership final : public Component {
  public:
-  static constexpr ComponentTag kTag = kMembershipTag;
-  static constexpr std::string_view kName = "synod::Membership";
+  static constexpr ComponentTag kTag = kMembershipTag;            // Of its entries.
+  static constexpr std::string_view kName = "synod::Membership";  // For messages.
 
   // Not for applications. The entry. It takes effect only if its version is the next one, so each
   // roster was checked against the one that it replaces.
@@ -61,10 +64,11 @@ class Membership final : public Component {
   // Membership remembers the `author` of each of its last 64 changes, so a node knows whether its
   // own took effect, even after it has installed a snapshot.
   struct Versioned {
-    std::uint64_t version = 0;
-    std::uint64_t author = 0;  // Random: tells a node whether its own entry took effect.
-    Roster roster;
+    std::uint64_t version = 0;  // It counts the changes.
+    std::uint64_t author = 0;   // Random: tells a node whether its own entry took effect.
+    Roster roster;              // The whole roster after the change.
 
+    // For the encoding.
     static auto fields(auto& m) { return std::tie(m.version, m.author, m.roster); }
   };
 

@@ -102,7 +102,8 @@ struct ApplyContext {
   // so all nodes must make it in the same round.
   [[nodiscard]] LogTime now() const { return link.now(); }
   // A deadline that now() does not reach before `duration` has passed by the clocks of a majority.
-  [[nodiscard]] LogTime after(Duration duration) const {
+  template <std::convertible_to<Duration> Length = Duration>
+  [[nodiscard]] LogTime after(Length duration) const {
     return now() + kTimeResolution + duration;
   }
   // The date that a node has last written into the log, ahead of an append. Empty before the first

@@ -84,7 +84,9 @@ void ClientPort::Implementation::Connection::submit(Request request, std::size_t
     answer(request.number, std::move(allowed));
   } else if (port->finishes_ && std::holds_alternative<AppendMessage>(request.what)) {
     answer(request.number,
-           to_status({.kind = AppendErrorKind::kShutDown, .fate = fate_if_refused(request)}));
+           to_status({.kind = AppendErrorKind::kShutDown,
+                      .fate = fate_if_refused(request),
+                      .detail = "it only answers the appends under way; try another node"}));
   } else if (request.waits()) {
     wait(request, bytes);
   } else if (bytes > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {

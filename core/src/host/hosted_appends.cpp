@@ -52,7 +52,7 @@ class HostedNode::Calls final : public AppendCallers, public std::enable_shared_
       : appends(std::move(given)), began(now), node_(node) {}
 
   void end(std::size_t place, RunResult&& result) override {
-    if (!result.first.ok() && !appends->options.key.empty()) allow_for_repeat(result);
+    if (!result.first.ok() && !appends->options.key.empty()) on_keyed_failure(result);
     // The turn's time saves a reading of the clock.
     const Timestamp now = node_.runner_ != nullptr ? node_.runner_->time_of_turn() : Timestamp();
     node_.record_.on_appends_ended(result.first.status(), std::max(now, began).since(began),
@@ -64,6 +64,16 @@ class HostedNode::Calls final : public AppendCallers, public std::enable_shared_
   const Timestamp began;  // When the strand took them from the inbox.
 
  private:
+  // Only an operator can do anything about a table of keys that is full.
+  void on_keyed_failure(RunResult& result) {
+    allow_for_repeat(result);
+    const std::optional<AppendError> error = append_error(result.first.status());
+    if (error.has_value() && error->kind == AppendErrorKind::kOverloaded) {
+      node_.on_client_refused(RefusalReason::kOverloaded,
+                              "this node refuses appends with a key: " + error->detail);
+    }
+  }
+
   HostedNode& node_;
 };
 

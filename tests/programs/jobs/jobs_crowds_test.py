@@ -9,7 +9,7 @@ import unittest
 import uuid
 
 from jobs_test import JobsCase, status_of
-from servers import call, dated_key, reply_on
+from servers import call, dated_key, reply_on, wait_until
 
 CLAIM = {"Claim": {"seconds": 600}}
 
@@ -43,6 +43,14 @@ class Keys(Crowd):
             return submitted.status, claimed.status, append({"Finish": claimed.value}, new_key()).status
 
         self.assertEqual(set(in_parallel(self.nodes, 600, do_job)), {(200, 200, 200)})
+
+    def test_the_operator_learns_that_keys_without_a_date_have_filled_their_room(self):
+        node, = self.start("scheduler", settings=["limits.members_max=1", "tuning.origins_max=8"])
+        statuses = in_parallel([node], 2100, lambda append, number: append(CLAIM, f"key-{number}").status)
+        self.assertEqual((statuses.count(200), statuses.count(503)), (2048, 52))
+        self.assertEqual(node.append(CLAIM, dated_key()).status, 200)
+        log = self.folder / f"{node.port}.log"
+        wait_until(lambda: "as many keys without a date as it can" in log.read_text(), "the log names the cause")
 
     def test_the_room_does_not_limit_the_rate_of_dated_keys(self):
         node, = self.start("scheduler", settings=["limits.members_max=1", "tuning.origins_max=8"])

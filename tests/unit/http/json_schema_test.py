@@ -32,7 +32,8 @@ class Schemas(unittest.TestCase):
         self.assertLessEqual({name + use for name in names for use in ("", "Input")}, set(self.components))
         for schema in self.components.values():
             Draft202012Validator.check_schema(schema)
-        self.assertEqual(self.components["Tree"]["properties"]["branches"]["items"], {"$ref": "#/components/schemas/Tree"})
+        self.assertEqual(self.components["Tree"]["properties"]["branches"]["items"],
+                         {"$ref": "#/components/schemas/Tree"})
 
     def test_the_defaults_are_those_of_the_class(self):
         defaults = {name: field["default"] for name, field in self.components["OrderInput"]["properties"].items()}
@@ -45,7 +46,8 @@ class Schemas(unittest.TestCase):
 
     def test_they_refuse_other_shapes(self):
         for wrong in ({"speed": "warp"}, {"stops": [{}]}, {"stops": [{"text": "", "integer": 1}]}, {"weight": "1"},
-                      {"stops": [{"Street": {"number": 256}}]}, {"stamps": []}, {"stamps": {"a": -1}}, {"extra": [[1]]}):
+                      {"stops": [{"Street": {"number": 256}}]}, {"stamps": []}, {"stamps": {"a": -1}},
+                      {"extra": [[1]]}):
             self.assertFalse(self.admits("parcel", "request", wrong), wrong)
         for wrong in {"wait": 5}, {"wait": "5"}, {"due": 0}, {"paid": {"value": "x"}}, {"paid": {"error": "ok?"}}:
             self.assertFalse(self.admits("order", "request", wrong), wrong)

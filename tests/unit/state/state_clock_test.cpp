@@ -51,6 +51,13 @@ struct Timeless {
   Claims fields;
 };
 
+TEST(StateClock, ADeadlineInACoarseUnitDoesNotOverflow) {
+  const ApplyContext context{.round = RoundNum(1), .id = {}, .link = LogTime(5s)};
+  EXPECT_EQ(context.after(2min), LogTime(126s));
+  EXPECT_EQ(context.after(9'999'999'999'999s), LogTime(Duration::max()));
+  EXPECT_EQ(context.now() + std::chrono::hours::min(), LogTime(Duration::min()));
+}
+
 TEST(StateClock, UntilItsFirstUseItIsInNoSnapshot) {
   Driven<Timeless> older;
   Driven<Claims> newer;
