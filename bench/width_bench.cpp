@@ -60,18 +60,22 @@ int run_node(Words words, ServeHooks<S> hooks = {}, ForState (*... database)(con
   return serve<S>(config, std::move(hooks), database(config.options().directory + "/database")...);
 }
 
+void start_appending(Load& load, Node<Counter>& node) {
+  constexpr std::size_t kOutstanding = 512;
+  const Load::Caller caller = [&node](std::uint64_t number, Load::Done done) {
+    node.async_append(Counter::Entry(add_of(0, number)), then(std::move(done)));
+  };
+  load.start(std::vector(kOutstanding, caller), {.time = std::chrono::seconds(1)}, [] {});
+}
+
 // At SIGUSR1 the node appends in its own process for a second, as the control for a client.
 int run_counter(Words words) {
-  constexpr std::size_t kOutstanding = 512;
   Load load;
   std::optional<asio::signal_set> signals;
   std::function<absl::Status(Node<Counter>&)> await_signal = [&](Node<Counter>& node) {
     signals.emplace(node.get_executor(), SIGUSR1).async_wait([&](std::error_code error, int) {
       if (error) return;
-      const Load::Caller caller = [&node](std::uint64_t number, Load::Done done) {
-        node.async_append(Counter::Entry(add_of(0, number)), then(std::move(done)));
-      };
-      load.start(std::vector(kOutstanding, caller), {.time = std::chrono::seconds(1)}, [] {});
+      start_appending(load, node);
     });
     return absl::OkStatus();
   };
@@ -81,12 +85,14 @@ int run_counter(Words words) {
 
 int run_feed(Words words) {
   const auto decorate = [](Node<Texts>& node) {
-    node.decorate<Feed>({});
+    node.decorate<Feed>();
     return absl::OkStatus();
   };
   return run_node<Texts>(std::move(words), {.before_start = decorate});
 }
 
+// The table of commands needs one signature for all of them.
+// NOLINTNEXTLINE(performance-unnecessary-value-param)
 int run_groups(Words words) {
   std::vector<const char*> pointers = {"synod-bench-width"};
   for (const std::string& word : words) pointers.push_back(word.c_str());

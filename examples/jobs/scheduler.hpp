@@ -34,7 +34,7 @@ struct Command {
 
 struct Submit {
   using Result = Job;
-  Submit entry() const { return *this; }
+  [[nodiscard]] Submit entry() const { return *this; }
   static Job project(const std::optional<Job>& job) { return job.value(); }
   std::string text;
   void serialize(auto& archive) { archive(CEREAL_NVP(text)); }

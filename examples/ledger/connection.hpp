@@ -29,7 +29,7 @@ class Connection {
 
   [[nodiscard]] absl::StatusOr<synod::FeedPage<Change>> follow(synod::FeedPosition after,
                                                                synod::FollowOptions options) {
-    return client_.follow(after, options);
+    return client_.follow(after, std::move(options));
   }
 
  private:

@@ -293,10 +293,11 @@ class WakingOne : public ::testing::Test {
     nodes_[place]->async_ask(true, kStale, [this, place](const absl::StatusOr<int>& jobs) {
       if (!jobs.ok()) return;
       ++claims_;
-      nodes_[place]->async_append(Shelf::Entry::kClaim, [this, place](absl::StatusOr<bool> got) {
-        done_ += got.value_or(false) ? 1 : 0;
-        work_at(place);
-      });
+      nodes_[place]->async_append(Shelf::Entry::kClaim,
+                                  [this, place](const absl::StatusOr<bool>& got) {
+                                    done_ += got.value_or(false) ? 1 : 0;
+                                    work_at(place);
+                                  });
     });
   }
   void put_and_wait() {

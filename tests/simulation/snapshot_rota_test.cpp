@@ -22,9 +22,9 @@ class BulkState final : public StateMachine {
 
   ApplyResult apply(RoundNum /*round*/, const Entry& /*entry*/) override { return {}; }
   void skip(RoundNum /*round*/, const Entry& /*entry*/, SkipReason /*reason*/) override {}
-  std::shared_ptr<const Cluster> cluster() const override { return nullptr; }
-  std::uint64_t concurrency() const override { return 8; }
-  bool may_save_slowly() const override { return true; }
+  [[nodiscard]] std::shared_ptr<const Cluster> cluster() const override { return nullptr; }
+  [[nodiscard]] std::uint64_t concurrency() const override { return 8; }
+  [[nodiscard]] bool may_save_slowly() const override { return true; }
   bool save(Bytes& out) const override {
     on_save_(*this);
     out.resize(out.size() + size_);
@@ -109,7 +109,7 @@ class SnapshotRotaTest : public testing::Test {
     return cluster_->run_until(limit, [&] { return pauses_.size() == ids.size(); }) &&
            cluster_->now() <= end;
   }
-  void lose_notes(std::function<bool(NodeId from, NodeId to)> is_lost) {
+  void lose_notes(const std::function<bool(NodeId from, NodeId to)>& is_lost) {
     cluster_->lose([is_lost](NodeId from, NodeId to, const Message& message) {
       return type_of(message) == SnapshotRota::kNoteName && is_lost(from, to);
     });

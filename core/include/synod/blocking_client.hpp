@@ -47,12 +47,12 @@ class BlockingClient {
         client_.async_append_all(std::forward<Requests>(requests), options, asio::use_future));
   }
   // As Client::async_ask().
-  template <class State = S, class Query = typename State::Query>
+  template <class State = S, class Query = State::Query>
   [[nodiscard]] auto ask(Query&& query, const ClientRequestOptions& options = {}) {
     return wait_for(client_.async_ask(std::forward<Query>(query), options, asio::use_future));
   }
   // As Client::async_ask_with_round().
-  template <class State = S, class Query = typename State::Query>
+  template <class State = S, class Query = State::Query>
   [[nodiscard]] auto ask_with_round(Query&& query, const ClientRequestOptions& options = {}) {
     return wait_for(
         client_.async_ask_with_round(std::forward<Query>(query), options, asio::use_future));
@@ -60,7 +60,7 @@ class BlockingClient {
   // As Client::async_follow(), after a round or a position.
   template <class After>
   [[nodiscard]] auto follow(After after, FollowOptions options = {}) {
-    return wait_for(client_.async_follow(after, options, asio::use_future));
+    return wait_for(client_.async_follow(after, std::move(options), asio::use_future));
   }
   // As Client::async_close(). It waits for at most twice ClientOptions::patience.
   absl::Status close() { return wait_for(client_.async_close(asio::use_future)); }

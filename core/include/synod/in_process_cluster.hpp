@@ -94,7 +94,7 @@ class InProcessCluster {
     return at_any_node([&](Node<S>& any) { return any.async_read(function, asio::use_future); });
   }
   // As Node::async_ask(), at the same node. The answer is linearizable.
-  template <class State = S, QueryFor<State> Query = typename State::Query>
+  template <class State = S, QueryFor<State> Query = State::Query>
   auto ask(const Query& query) {
     return at_any_node(
         [&](Node<S>& any) { return any.async_ask(query, ReadOptions(), asio::use_future); });

@@ -29,6 +29,7 @@ template <class T>
 // Reads all of `text`, which may be hostile. An error begins with the path of the wrong field.
 template <std::default_initializable T>
 [[nodiscard]] absl::StatusOr<T> from_json(std::string_view text) {
+  // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): json::read() sets it.
   T value{};
   const std::optional<json::Mistake> mistake =
       json::read_text(text, [&value](json::Reader& reader) { json::read(reader, value); });

@@ -34,8 +34,8 @@ class LargeMap {
   LargeMap() = default;
   // A copy has no part in the snapshots of the original.
   LargeMap(const LargeMap& other) : items_(other.items_) {}
-  // Leaves `other` empty. Its snapshots go on.
-  LargeMap(LargeMap&& other) : items_(other.take_items()) {}
+  // Leaves `other` empty. Its snapshots go on, for which it may copy values.
+  LargeMap(LargeMap&& other) noexcept(false) : items_(other.take_items()) {}
   // Replaces all items. The snapshots of this map go on.
   LargeMap& operator=(LargeMap other) {
     clear();

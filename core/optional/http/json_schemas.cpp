@@ -35,6 +35,7 @@ std::string Schemas::add(Describe describe, Use use) {
 
 std::string Schemas::components() const {
   std::vector<std::string> members;
+  members.reserve(components_.size());
   for (const auto& [name, schema] : components_)
     members.push_back(json_string(name) + ":" + schema);
   return "{" + absl::StrJoin(members, ",") + "}";

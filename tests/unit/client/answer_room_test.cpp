@@ -92,6 +92,7 @@ TEST_F(AnswerRoomTest, ClosesNoMoreStalledConnectionsThanItMust) {
 
 TEST_F(AnswerRoomTest, SmallAnswersPassWhileSlowReadersFillTheRoom) {
   std::vector<AccountPtr> slow;
+  slow.reserve(4);
   for (int count = 0; count < 4; ++count) slow.push_back(connect(kShare));
   const AccountPtr heavy = connect();
   ask(heavy);

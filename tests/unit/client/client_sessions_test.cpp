@@ -111,9 +111,8 @@ TEST(OutcomeSizes, AnyRecentOutcomesFitTogether) {
     OutcomeSizes sizes;
     for (std::size_t count = 0; count < 20'000; ++count) {
       sizes.add(count % one_in == 0 ? 64U << 10 : 8);
-      if (count >= 4 * one_in) {
-        ASSERT_EQ(sizes.room(), 3U) << one_in << ", " << count;
-      }
+      if (count < 4 * one_in) continue;
+      ASSERT_EQ(sizes.room(), 3U) << one_in << ", " << count;
     }
   }
 }

@@ -12,8 +12,8 @@ namespace {
 
 class IdleService final : public ClientService {
  public:
-  const std::string& name() const override { return name_; }
-  ClusterId cluster() const override { return {}; }
+  [[nodiscard]] const std::string& name() const override { return name_; }
+  [[nodiscard]] ClusterId cluster() const override { return {}; }
   void open_session(SessionOptions, absl::AnyInvocable<void(absl::StatusOr<SessionId>)>) override {}
   void end_session(SessionId, const Caller&, absl::AnyInvocable<void(absl::Status)>) override {}
   void append(const Payload&, AppendOptions, Done) override {}

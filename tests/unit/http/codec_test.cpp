@@ -1,6 +1,7 @@
 // What the errors of a state become over HTTP, and how the port describes them.
 #include <expected>
 #include <string>
+#include <utility>
 #include <variant>
 
 #include <gmock/gmock.h>
@@ -40,7 +41,7 @@ std::string response_to(const T& result) {
 
 template <class Error>
 std::string response_to_error(Error error) {
-  return response_to(std::expected<int, Error>(std::unexpect, error));
+  return response_to(std::expected<int, Error>(std::unexpect, std::move(error)));
 }
 
 TEST(Codec, ASuccessIsThePlainValue) {

@@ -93,8 +93,7 @@ class ComponentCensus {
   [[nodiscard]] std::string omission_in([[maybe_unused]] S& state) const {
     if constexpr (requires { typename component_census::ProbeOf<S>; }) {
       const auto is_omitted = [&state](const Component* made) {
-        const auto is_listed = [&](const auto&... each) { return (holds(each, made) || ...); };
-        return holds(state, made) && !std::apply(is_listed, component_census::listed_by(state));
+        return holds(state, made) && !lists(state, made);
       };
       if (std::ranges::any_of(made_, is_omitted))
         return "a member of the state is a synod::Component, but components() does not list it";
@@ -103,6 +102,11 @@ class ComponentCensus {
   }
 
  private:
+  template <class S>
+  [[nodiscard]] static bool lists(S& state, const Component* made) {
+    const auto is_listed = [&](const auto&... each) { return (holds(each, made) || ...); };
+    return std::apply(is_listed, component_census::listed_by(state));
+  }
   template <class Whole>
   [[nodiscard]] static bool holds(const Whole& whole, const Component* part) {
     return reinterpret_cast<std::uintptr_t>(part) - reinterpret_cast<std::uintptr_t>(&whole) <

@@ -154,7 +154,7 @@ struct BeginAsk {
 }  // namespace query_detail
 
 // What Node::async_ask() completes with.
-template <class S, class Q = typename S::Query>
+template <class S, class Q = S::Query>
 using AskEnding = StatusOrValue<typename AnswerOf<S, Q>::Type>;
 
 // A function that async_read accepts.

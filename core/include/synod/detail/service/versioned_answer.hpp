@@ -12,11 +12,13 @@
 namespace synod {
 
 // Whether the state's answers, for each kind of query, can be serialised.
-template <class S, class Query = typename S::Query>
+template <class S, class Query = S::Query>
 inline constexpr bool kHasSerializableAnswers =
+    // NOLINTNEXTLINE(readability-redundant-typename): a template argument needs it.
     Serializable<OrSilence<typename AnswerOf<S, Query>::Type>>;
 template <class S, class... Kinds>
 inline constexpr bool kHasSerializableAnswers<S, std::variant<Kinds...>> =
+    // NOLINTNEXTLINE(readability-redundant-typename): a template argument needs it.
     (Serializable<OrSilence<typename AnswerOf<S, Kinds>::Type>> && ...);
 
 // Whether a test can ask the state as a client would, without a database.

@@ -92,6 +92,7 @@ template <class Error>
 
 // Writes a result, or the side that it holds.
 template <class T>
+// NOLINTNEXTLINE(performance-unnecessary-value-param): status_named_by() needs a mutable error.
 [[nodiscard]] NamedStatus write_result(T result, json::Writer& writer) {
   if constexpr (HasTwoSides<T>) {
     if (!result.has_value()) {
@@ -135,18 +136,20 @@ concept SendsResult = CommandFor<Kind, S> &&
                       (std::is_void_v<typename Kind::Result> ||
                        HasJsonFormat<typename Kind::Result> || Serializable<typename Kind::Result>);
 
+// The ToJson that writes the result of a typed command, given the bytes of its outcome.
+template <class S, class Kind>
+[[nodiscard]] NamedStatus write_projected(std::span<const std::byte> bytes, json::Writer& writer) {
+  using Result = Kind::Result;
+  const auto outcome = value_in<OutcomeValue<S>>(bytes);
+  const auto project = [&outcome] { return static_cast<Result>(Kind::project(outcome)); };
+  return http_detail::write_result<OrSilence<Result>>(call_or_silence(project), writer);
+}
+
 // The Reply to a kind of entry: what async_append() would give for it.
 template <class S, class Kind>
 [[nodiscard]] Reply reply_to_entry() {
   if constexpr (SendsResult<Kind, S>) {
-    using Result = OrSilence<typename Kind::Result>;
-    return reply_by<Result>([](std::span<const std::byte> bytes, json::Writer& writer) {
-      const auto outcome = value_in<OutcomeValue<S>>(bytes);
-      const auto project = [&outcome] {
-        return static_cast<typename Kind::Result>(Kind::project(outcome));
-      };
-      return http_detail::write_result<Result>(call_or_silence(project), writer);
-    });
+    return reply_by<OrSilence<typename Kind::Result>>(&write_projected<S, Kind>);
   } else {
     return reply_of<OutcomeValue<S>>();
   }

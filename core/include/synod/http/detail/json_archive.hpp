@@ -250,19 +250,20 @@ struct ClassForm {
       in.reader().begin(Shape::kStruct);
     in(OwnFunctions<T>{value});
   }
-  // The default value may be too large for the stack.
   static std::string schema([[maybe_unused]] Schemas& schemas) {
     if constexpr (std::is_default_constructible_v<T>) {
-      return schemas.of_class(typeid(T), functions(), [] {
-        const auto value = std::make_unique<T>();
-        return OutputArchive::fields_of(
-            NewValue(*value), [&value](OutputArchive& out) { out(OwnFunctions<const T>{*value}); });
-      });
+      return schemas.of_class(typeid(T), functions(), [] { return default_fields(); });
     }
     return kAnySchema;
   }
 
  private:
+  // The default value may be too large for the stack.
+  static std::vector<Field> default_fields() {
+    const auto value = std::make_unique<T>();
+    return OutputArchive::fields_of(
+        NewValue(*value), [&value](OutputArchive& out) { out(OwnFunctions<const T>{*value}); });
+  }
   static constexpr Functions functions() {
     namespace traits = cereal::traits;
     if (traits::has_minimal_output_serialization<T, OutputArchive>::value)

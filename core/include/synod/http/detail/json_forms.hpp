@@ -146,6 +146,7 @@ struct BooleanForm {
 template <class T, class Integer = T>
 struct IntegerForm {
   using Wide = std::conditional_t<std::is_signed_v<Integer>, std::int64_t, std::uint64_t>;
+  // NOLINTNEXTLINE(bugprone-signed-char-misuse): it is a number, not a character.
   static constexpr std::int64_t kMin = std::numeric_limits<Integer>::min();
   static constexpr std::uint64_t kMax = std::numeric_limits<Integer>::max();
 
@@ -179,9 +180,11 @@ struct NamedForm {
   static std::string schema(Schemas& /*schemas*/) { return names_schema(table().names); }
 
  private:
-  static constexpr std::size_t kCount = std::tuple_size_v<std::decay_t<decltype(json_names(T()))>>;
+  static constexpr std::size_t kCount =
+      std::tuple_size_v<std::decay_t<decltype(json_names(std::declval<T>()))>>;
   struct Table {
     Table() {
+      // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): only the type matters.
       for (std::size_t place = 0; const auto& each : json_names(T())) {
         if constexpr (requires { each.second; }) {
           values[place] = each.first;
@@ -192,6 +195,7 @@ struct NamedForm {
         }
       }
     }
+    // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): Table() sets them all.
     std::array<T, kCount> values = {};
     std::array<std::string, kCount> names;
   };
@@ -462,9 +466,7 @@ struct MapForm {
     out.writer().begin(TextKey<Key> ? Shape::kObject : Shape::kArray);
     for (const auto& item : map) {
       if constexpr (TextKey<Key>) {
-        out.writer().enter_key([&] { out.write(item.first); });
-        out.write(item.second);
-        out.writer().leave();
+        write_member(out, item);
       } else {
         out.member(nullptr, item);
       }
@@ -475,6 +477,7 @@ struct MapForm {
     map.clear();
     const bool has_keys = TextKey<Key> && !reader.is_array();
     for (reader.begin(has_keys ? Shape::kObject : Shape::kArray); reader.left() > 0;) {
+      // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): the next line sets it.
       auto key = Key();
       reader.enter_item([&] { in.read_new(key); });
       const auto [item, is_new] = map.try_emplace(std::move(key));
@@ -488,6 +491,13 @@ struct MapForm {
   static std::string schema(Schemas& schemas) {
     if constexpr (TextKey<Key>) return map_schema(describe<Value>(schemas));
     return array_schema(tuple_schema({describe<Key>(schemas), describe<Value>(schemas)}));
+  }
+
+ private:
+  static void write_member(auto& out, const auto& item) {
+    out.writer().enter_key([&] { out.write(item.first); });
+    out.write(item.second);
+    out.writer().leave();
   }
 };
 

@@ -23,7 +23,7 @@ template <class S>
 class NotifyCheck final : public TopicListener {
  public:
   // `source` must outlive this object. If it is empty, the check asks the default query.
-  explicit NotifyCheck(const typename QuerySourceOf<S>::Type& source) : source_(source) {}
+  explicit NotifyCheck(const QuerySourceOf<S>::Type& source) : source_(source) {}
 
   void on_notified(TopicNotice notice) override {
     for (Waiter& each : waiters_) {
@@ -96,7 +96,7 @@ class NotifyCheck final : public TopicListener {
     return adapter::caught("waits_for()", call).empty();
   }
 
-  const typename QuerySourceOf<S>::Type& source_;
+  const QuerySourceOf<S>::Type& source_;
   Prng prng_{1};
   std::list<Waiter> waiters_;
 };
@@ -106,7 +106,7 @@ template <class S>
   requires(!LetsQueriesWait<S>)
 class NotifyCheck<S> final : public TopicListener {
  public:
-  explicit NotifyCheck(const typename QuerySourceOf<S>::Type& /*source*/) {}
+  explicit NotifyCheck(const QuerySourceOf<S>::Type& /*source*/) {}
   void on_notified(TopicNotice /*notice*/) override {}
   [[nodiscard]] Complaint after_round(const StateAdapter<S>& /*held*/, auto&... /*view*/) {
     return {};
