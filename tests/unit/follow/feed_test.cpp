@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include <gmock/gmock.h>
@@ -59,7 +60,7 @@ class FeedCluster : public SmallCluster {
   }
 
   void ask(std::uint64_t id, RoundNum after, FollowOptions how, std::optional<Page>& page) {
-    feeds.at(id)->follow(after, how, [&page](Page result) { page = std::move(result); });
+    feeds.at(id)->follow(after, std::move(how), [&page](Page result) { page = std::move(result); });
     node(id).runner.run_turn();
   }
   Page page_after(std::uint64_t id, RoundNum after) {
@@ -175,6 +176,21 @@ void append_with_repeats(FeedCluster& cluster, int count) {
   }
 }
 
+// Asks node 1 for the page at `place` in `log`, and moves past it. Returns its number of entries.
+std::size_t take_page(FeedCluster& cluster,
+                      const std::vector<std::pair<RoundNum, std::string>>& log,
+                      std::size_t& place) {
+  const Page page = cluster.page_after(1, log.at(place).first.previous());
+  EXPECT_TRUE(page.ok() && !page->entries.empty()) << page.status();
+  if (!page.ok()) return 0;
+  for (const Followed<Payload>& each : page->entries) {
+    EXPECT_EQ(each.round, log.at(place).first);
+    EXPECT_TRUE(log.at(place).second.ends_with(each.entry.text()));
+    place = std::min(place + 1, log.size() - 1);
+  }
+  return page->entries.size();
+}
+
 // After a restart, `count` consumers that begin far apart take turns to ask node 1 for a page,
 // until each has 300 entries. The last in the log asks first. Returns the bytes read for an entry.
 double bytes_for_each_entry(FeedCluster& cluster, std::size_t count) {
@@ -189,16 +205,7 @@ double bytes_for_each_entry(FeedCluster& cluster, std::size_t count) {
   const std::uint64_t before = cluster.disk(1).counts().bytes_read;
   std::size_t entries = 0;
   while (entries < count * kTaken && !::testing::Test::HasFailure()) {
-    for (std::size_t& place : places) {
-      const Page page = cluster.page_after(1, log.at(place).first.previous());
-      EXPECT_TRUE(page.ok() && !page->entries.empty()) << page.status();
-      for (const Followed<Payload>& each : page.value_or(FeedPage<Payload>()).entries) {
-        EXPECT_EQ(each.round, log.at(place).first);
-        EXPECT_TRUE(log.at(place).second.ends_with(each.entry.text()));
-        place = std::min(place + 1, log.size() - 1);
-        ++entries;
-      }
-    }
+    for (std::size_t& place : places) entries += take_page(cluster, log, place);
   }
   return static_cast<double>(cluster.disk(1).counts().bytes_read - before) /
          static_cast<double>(entries);
