@@ -29,6 +29,7 @@ class KeyedAppendsTest : public ::testing::Test {
                  const std::string& key = "") {
     AppendRequest request = SmallCluster::request_for(text);
     request.entry.id = id;
+    request.copies_may_differ = copies_may_differ_;
     if (!key.empty()) request.entry.enclose(Caller::server(), EntryKey::of("", key));
     request.done = [this, text](absl::StatusOr<AppendReceipt> result) {
       told_.push_back({text, std::move(result)});
@@ -65,6 +66,7 @@ class KeyedAppendsTest : public ::testing::Test {
     }
   }
 
+  bool copies_may_differ_ = false;
   std::vector<Told> told_;
   SmallCluster cluster_{1};
 };
@@ -130,6 +132,21 @@ TEST_F(KeyedAppendsTest, OfTwoEntriesThatRaceForANumberOfASessionOneIsRefused) {
   }
   EXPECT_EQ(cluster_.effects.size(), 2u);
   check_effects();
+}
+
+TEST_F(KeyedAppendsTest, CopiesThatMayDifferAreAllAcknowledgedAndOneTakesEffect) {
+  copies_may_differ_ = true;
+  cluster_.start_all();
+  const OriginId session = open_session();
+  append_as({session, 1}, 1, "<1/a>");
+  append_as({session, 1}, 1, "<1/b>");
+  append_as({session, 1}, 2, "<1/c>");
+  ASSERT_TRUE(wait_for(3));
+  append_as({session, 1}, 3, "<1/late>");
+  ASSERT_TRUE(wait_for(4));
+  for (const Told& each : told_) EXPECT_TRUE(each.result.ok()) << each.text;
+  EXPECT_TRUE(told_.back().result.value().kept_outcome.has_value());
+  EXPECT_EQ(cluster_.effects.size(), 1u);
 }
 
 // The second and the third come from copies of the first one's process.

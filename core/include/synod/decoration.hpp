@@ -48,6 +48,7 @@ struct AppendRequest {
   Duration certain_within = Duration::zero();
   std::shared_ptr<RetryPolicy> retry;  // Null: until the deadline, with back-off.
   AppendDone done;                     // May be empty.
+  bool copies_may_differ = false;      // As in AppendOptions.
 };
 
 struct ReadRequest {

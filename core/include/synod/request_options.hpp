@@ -105,6 +105,9 @@ struct AppendOptions {
   // With `key`, for a port of your own: a hash of the request from which it made the entry. A
   // repeat is then also recognised if another release gives that request other bytes.
   std::uint64_t request_hash = 0;
+  // With `session`, for a port of your own whose retry makes other bytes, such as with a new time.
+  // Any entry with that number then counts as this one, instead of failing with kReused.
+  bool copies_may_differ = false;
 };
 
 enum class Consistency : std::uint8_t {

@@ -83,6 +83,7 @@ AppendTerms terms_for(const AppendOptions& options) {
   return {.importance = options.importance,
           .rounds = options.rounds,
           .is_first = options.session.has_value() && options.session->is_first,
+          .copies_may_differ = options.copies_may_differ,
           .until_certain = options.until_certain,
           .certain_within = options.certain_within,
           .retry = options.retry};

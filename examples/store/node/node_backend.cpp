@@ -73,6 +73,7 @@ void NodeBackend::append_job(Job& job, Done<absl::StatusOr<Answer>> done) {
   synod::AppendOptions options;
   options.timeout = timeout_;
   if (job.next_part().empty()) options.session = job.once;
+  options.copies_may_differ = true;  // Each attempt has the time at which it was made.
   node_.local().reply_room = reply_bytes_max_;
   auto then = [this, &job, began = steady_clock::now(),
                done = std::move(done)](absl::StatusOr<Answer> answer) mutable {

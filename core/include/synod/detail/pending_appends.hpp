@@ -54,7 +54,7 @@ class PendingAppends {
   [[nodiscard]] bool is_continued_by(const AppendOptions& next) const {
     const auto shared = [](const AppendOptions& of) {
       return std::tie(of.rounds, of.importance, of.timeout, of.retry, of.until_certain,
-                      of.certain_within, of.needs_version, of.stream);
+                      of.certain_within, of.needs_version, of.stream, of.copies_may_differ);
     };
     if (shared(options) != shared(next) || options.key.empty() != next.key.empty()) return false;
     if (!options.session || !next.session) return !options.session && !next.session;

@@ -70,6 +70,7 @@ void AppendFates::on(const protocol::AppliedRun& applied) {
   // format has no prints, and a later round of this turn may have released the number.
   const bool is_of_client = !waiters_[slot].own && !entries[0].id.origin.is_nil();
   for (WaiterSlot each = slot; is_of_client && each != kNoWaiter; each = waiters_[each].next) {
+    if (waiters_[each].terms.copies_may_differ) continue;
     const auto other =
         std::ranges::mismatch(std::span(entries, count), waiters_[each].entries(), is_same_append);
     count = other.in1 - std::span(entries, count).begin();
@@ -97,7 +98,9 @@ void AppendFates::on(const protocol::AppliedRun& applied) {
 void AppendFates::end_displaced_by(const Entry& applied) {
   for (WaiterSlot next = waiters_.isolate(applied.id); next != kNoWaiter;) {
     const WaiterSlot slot = std::exchange(next, waiters_[next].next);
-    if (!is_same_append(waiters_[slot].entry(), applied)) end_as_displaced(slot);
+    const AppendWaiter& waiter = waiters_[slot];
+    if (!waiter.terms.copies_may_differ && !is_same_append(waiter.entry(), applied))
+      end_as_displaced(slot);
   }
 }
 
@@ -160,7 +163,10 @@ void AppendFates::end_by_fate(WaiterSlot slot) {
   const EntryId id = waiter.id();
   const EntryFate fate = shared_.replica->fate_of(id);
   Recollection known = shared_.replica->recall(waiter.entry());
-  if (fate == EntryFate::kHappened && known.is_reused) return end_as_displaced(slot);
+  if (fate == EntryFate::kHappened && known.is_reused) {
+    if (!waiter.terms.copies_may_differ) return end_as_displaced(slot);
+    known.outcome = shared_.replica->outcome_of(id);
+  }
   if (fate == EntryFate::kClosed) {
     if (known.is_reused)
       return complete(slot, {.kind = AppendErrorKind::kReused, .fate = Fate::kDidNotHappen});

@@ -28,6 +28,7 @@ struct AppendTerms {
   Timestamp deadline = Timestamp::max();
   NodeId on_behalf_of = NodeId(0);
   bool is_first = false;
+  bool copies_may_differ = false;
   bool until_certain = false;
   Duration certain_within = Duration::zero();
   std::shared_ptr<RetryPolicy> retry;
@@ -36,7 +37,7 @@ struct AppendTerms {
 // Of an AppendTerms or an AppendRequest, to compare or to assign them.
 [[nodiscard]] auto terms_of(auto& from) {
   return std::tie(from.importance, from.rounds, from.deadline, from.on_behalf_of, from.is_first,
-                  from.until_certain, from.certain_within, from.retry);
+                  from.until_certain, from.certain_within, from.retry, from.copies_may_differ);
 }
 
 // Whether a client may have handed the entry to another node as well. `terms` as for terms_of().
