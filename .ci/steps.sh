@@ -78,7 +78,7 @@ short_tests() { build dev "${@/%//all}" && test_folders dev "$*" -E "$repeats"; 
 step_build_long() { build dev tests/{unit/rocksdb,unit/entries,unit/http,docs}/all docs_snippets; }
 step_long_core() {
   local examples='^(integration\.)?(store|shards|jobs|http_test|client_format_test|console|chat|broadcast|kit_test|checker_test)'
-  examples+='|(power|mistakes|queries|ways_out|typed_values|deployment|lack|callers|both_kinds|sockets)_test|_test.Long(Store|Chat|LargeEntries)$'
+  examples+='|(power|mistakes|queries|ways_out|typed_values|deployment|lack|callers|both_kinds|sockets|transport|life)_test|_test.Long(Store|Chat|LargeEntries)$'
   run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples|^paxos\."
 }
 
