@@ -33,6 +33,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS extract.py)
 file(GLOB headers CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/core/include
      ${PROJECT_SOURCE_DIR}/core/include/synod/*.hpp)
 list(REMOVE_ITEM headers synod/json_protobuf.hpp)  # It includes Protobuf.
+list(REMOVE_ITEM headers synod/reflection.hpp)  # It needs C++26.
 get_property(decorations GLOBAL PROPERTY SYNOD_DECORATIONS)
 foreach(decoration IN LISTS decorations)
   list(APPEND headers synod/decorations/${decoration}.hpp)

@@ -451,9 +451,11 @@ namespace guarded {
 
 template <class T>
 concept SoundSide = (std::is_empty_v<T> || Serializable<T>) && std::default_initializable<T>;
+#ifndef SYNOD_DOXYGEN  // It does not read the header that declares this template.
 template <class T, class E>
 inline constexpr bool kIsSoundExpected<std::expected<T, E>> =
     SoundSide<OrSilence<T>> && SoundSide<E>;
+#endif
 
 // Returns true, or makes the compiler name the type that cannot be serialised.
 template <class T>
